@@ -69,7 +69,7 @@ FORMS = {
         "cmexec [-o /tmp/said] [-t 1] NODE {cmviewcl|sleep 2|cmrunnode}",
         "cmimport [-f|-t] [-C cluster.ascii] [-q qs] -o /tmp/imported /usr/share/cib.xml",
         "cmdo [-n NODE] [-t 1] {cmviewcl|sleep 2}", "cmcompare [-v]",
-        "cmscancl [-n NODE] -o /tmp/report",
+        "cmscancl [-n NODE] [--private] -o /tmp/report",
         "cmom setup [-n NODE] [--admin ann] [--renew|--certificates /opt]", "cmom admin ann",
         "cmom token {add ann|remove ann|list}",
         "cmom [-v|-c name] [-s name] [-f json] [-l 1] [-p 1] node"),

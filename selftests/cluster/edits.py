@@ -17,7 +17,7 @@ SETTINGS = (
     ("auto_run", "yes", "no"), ("failback_policy", "manual", "automatic"),
     ("failover_policy", "configured_node", "min_package_node"),
     ("package_description", "plain", "B\\xfcro", "two words"), ("pev_version", "1", "2", "3"),
-    ("pev_word", f"{leaks.MARKED}; secret pev_word"),
+    ("pev_word", f"{leaks.VARIABLE}; secret pev_word"),
     ("run_script_timeout", "no_timeout", "5"), ("halt_script_timeout", "no_timeout", "5"),
     ("email_id", "one@lab.test", "one@lab.test, two@lab.test"),
     ("storage_halt_timeout", "20s", "5s"), ("failure_timeout", "no_timeout", "2", "5"),
@@ -82,7 +82,7 @@ class Files:
         lines = [f"package_name {name}"] + ["package_type multi_node"] * name.startswith("m")
         lines += [f"node_name {node}" for node in package.nodes]
         lines += [f"{key} {value}" for key, value in package.settings.items()]
-        lines += [f"pev_db_password {leaks.VARIABLE}"]
+        lines += [f"pev_colour {leaks.VARIABLE}"]
         if self.recovers and not self.bare and "recovery_policy" not in package.settings:
             lines += ["recovery_policy automatic"]
         if set(staging.ADDRESSES) & set(package.parts):
@@ -109,8 +109,8 @@ class Files:
         if part in staging.CLIENTS + staging.LOGINS:
             if traits.get("restart"):
                 service += ["service_restart 1", *["service_restart_timeout 3"] * (version % 2)]
-            service += [f"service_probe /usr/bin/work probe {part}", "service_probe_interval 1",
-                        "service_probe_failures 0"] * traits["probe"]
+            service += [f"service_probe /usr/bin/work probe {part} {leaks.ARGUMENT}",
+                        "service_probe_interval 1", "service_probe_failures 0"] * traits["probe"]
         if part in staging.LOGINS:
             return [f"service_name {part}",
                     f"service_cmd /bin/su -w SG_PACKAGE - root -c 'work serve {part}'", *service]
@@ -122,7 +122,7 @@ class Files:
                     *["service_crash_timeout 2"] * (version % 2)]
         if part in staging.AGENTS:
             return [f"service_name {part}", "ocf_agent ocf:lab:work", f"ocf_param name={part}",
-                    f"ocf_param version={version}", f"ocf_param password={leaks.PARAMETER}",
+                    f"ocf_param version={version}", f"ocf_param flavour={leaks.PARAMETER}",
                     "ocf_monitor_interval 1", *service,
                     *["ocf_trust_stop yes"] * (version % 4 == 3)]
         if part == "r1":

@@ -196,7 +196,7 @@ def test_duty():
 
 def test_leaks():
     """a planted password is found, also its beginning in a line that was cut"""
-    assert not leaks.found("p1 logs in with (hidden)\n+ psql postgresql://app:(hidden)@db/shop")
+    assert not leaks.found("pev_colour (hidden)\nError of p1: (hidden; see tocsin logs -e p1)")
     assert leaks.found(f"one\nwith {leaks.VARIABLE} now\n") == [f"with {leaks.VARIABLE} now"]
     assert all(leaks.found(f"with {password[:-4]}") for password in leaks.PLANTED)
 

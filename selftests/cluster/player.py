@@ -338,7 +338,7 @@ class Player:
             self.until(self.judge.quiet)
 
     def step_secrets(self):
-        leaks.search(self.world, self.results)
+        leaks.search(self.world)
 
     def step_armed(self):
         """Waits until two members say that power breaks their tie."""

@@ -110,11 +110,10 @@ class Queries:
         _, lines, out = self._fence_lines(*common, *NODES[1:], "--fence-param", "plug=3")
         assert lines == settings + first + second + [first[0], "FENCE_PARAM plug=3", password]
         assert "n1 keeps its installed" in out, out
-        _, lines, out = self._fence_lines(*NODES[:5], "--fence-agent", "fence_x",
-                                          "--fence-param", "passwd=hunter2")
+        _, lines, _ = self._fence_lines(*NODES[:5], "--fence-agent", "fence_x",
+                                        "--fence-param", "passwd=hunter2")
         assert lines == settings + first + ["FENCE_AGENT fence_x", "FENCE_PARAM passwd=hunter2",
                                             second[-1]], lines
-        assert "use --fence-file" in out, out
 
     def test_query_without_fence_devices(self):
         """cmquerycl shows the keywords of fence devices as comments, and can leave a tie open"""

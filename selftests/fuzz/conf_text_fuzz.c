@@ -12,6 +12,7 @@
 #include <conf/conf_module.h>
 #include <conf/conf_print.h>
 #include <conf/conf_check.h>
+#include <conf/conf_redact.h>
 #include "ocf.h"
 
 #include "must.h"
@@ -76,7 +77,7 @@ static void read_descriptions(const char *body, size_t length)
 		must(!strpbrk(about.text, "\n\033") && !strpbrk(about.preset, "\n\033"));
 	}
 	read_compose(copy);
-	must(conf_secret_change_shown(NULL, copy) <= length);
+	must(conf_redact_change(copy) <= length);
 	must(ocf_action_timeout_ms(copy, "stop", 0) <= OCF_TIMEOUT_MAX_MS);
 	for (const char *at = copy; conf_container_command_next(&at, &command); )
 		must(command.engine && at > copy && at <= copy + length);

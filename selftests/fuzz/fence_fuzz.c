@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/fence/fence_o*.c lib/secret/*.c lib/base/*text*.c lib/base/*8.c pure/conf kmod/core
+// rooms: lib/fence/fence_o*.c lib/base/*text*.c lib/base/*8.c pure/conf kmod/core
 // libs: -ljansson
 /* Any bytes as an order and as an answer, and as what the agent of such an order has printed. */
 #include <fence/fence_order.h>

@@ -315,7 +315,6 @@ class Cluster:
     def _output(self, node, args):
         if node not in self.output:
             raise Refused("no such operation", errno.EOPNOTSUPP)
-        assert args["hide"], args
         return {"events": [one for one in self.output[node] if args["events"] or "what" not in one]}
 
     def _incidents(self, args):

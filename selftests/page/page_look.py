@@ -364,7 +364,7 @@ def files(stage):
     for css in ("#package-list summary", "#package-list .folder summary", "#configuration summary"):
         page.click(css)
     page.until_text("#package-list pre", "db-srv", "<img src=x",
-                    f"/bin/ask --port 80 --token {'(hidden)' if os.getuid() else 'sesame'}")
+                    f"/bin/ask {'(hidden)' if os.getuid() else '--port 80 --token sesame'}")
     page.until_text("#configuration", f"by {HOSTILE} on n2", f"new {HOSTILE}", "1s -> 2s",
                     "pev_x: (hidden)", "and 3 more", "Generation 6")
     assert not page.run("return window.hit || document.querySelector('.folder img')")
@@ -410,7 +410,7 @@ def look_only(stage):
         stage.browser.until_text("#me", "may look only")
         file = stage.browser.run("return fetch('/v1/package-file?package=db')"
                                  ".then((answer) => answer.text())")
-        assert "/bin/ask --port 80 --token (hidden)" in file and "sesame" not in file, file
+        assert "/bin/ask (hidden)" in file and "sesame" not in file, file
         assert not stage.browser.run(ALLOWED) and not stage.browser.run(LOGS)
         assert stage.browser.run(LOG_STATUS % "web") == 403
 

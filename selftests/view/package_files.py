@@ -149,7 +149,7 @@ def addresses():
 
 
 def modes():
-    """written files obey the umask, never get a wider mode, and keep passwords private"""
+    """only their owner can read written files"""
     with place() as (top, run):
         def mode(before, command, name="f"):
             run("-ec", f'rm -rf f; umask 022; {before}; "$0" {command} || test $? = 3', PROGRAM,
@@ -157,16 +157,12 @@ def modes():
             return (top / name).stat().st_mode & 0o777
         for command in ("cmgetconf f", "cmgetconf -t f", "cmmakepkg -f f", "cmmakepkg -f -p f",
                         "cmmakepkg -f -n a --command /bin/true f"):
-            for before, wanted in ((":", 0o644), ("umask 077", 0o600), ("umask 027", 0o640),
-                                   (": >f; chmod 400 f", 0o400),
-                                   (": >f; chmod 640 f; chgrp 1 f", 0o640)):
-                assert mode(before, command) == wanted, (before, command)
-            assert (top / "f").stat().st_gid == 1, command
-        assert mode(": >f; chmod 600 f", "cmmakepkg -f -s f") == 0o700
-        assert mode(":", "cmmakepkg -n a --agent ocf:a:b --param password=c f") == 0o600
-        assert mode("printf 'package_name a\\npev_token b\\n' >old", "cmmakepkg -u old f") == 0o600
-        assert mode("mkdir f; : >f/p1.pkg; chmod 400 f/p1.pkg",
-                    f"cmimport -f -o f {HERE}/pacemaker/lab.xml", "f/p1.pkg") == 0o400
+            for before in (":", "umask 0", ": >f; chmod 644 f"):
+                assert mode(before, command) == 0o600, (before, command)
+        assert mode(":", "cmmakepkg -f -s f") == 0o700
+        assert mode("printf 'package_name a\\n' >old", "cmmakepkg -u old f") == 0o600
+        assert mode("mkdir f; : >f/p1.pkg",
+                    f"cmimport -f -o f {HERE}/pacemaker/lab.xml", "f/p1.pkg") == 0o600
         assert mode(": >f.new; chmod 600 f.new; ln -s f.new f", "cmgetconf f") == 0o600
         assert (top / "f.new").read_text() == run("cmgetconf")
 

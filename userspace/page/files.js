@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A package's file and the history of changes. cmomd decides who sees the secrets. */
+/* A package's file and the history of changes. cmomd decides who sees the values. */
 import { get } from "./api.js";
 import { make, say } from "./dom.js";
 import { data } from "./live.js";
@@ -39,7 +39,7 @@ function folder(title, path, show, generationOf) {
 }
 
 function hint(command) {
-	return make("p", { class: "quiet" }, "Secrets are hidden. root sees more with ",
+	return make("p", { class: "quiet" }, "Values are hidden. root sees more with ",
 		make("code", {}, command));
 }
 

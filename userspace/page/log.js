@@ -26,7 +26,7 @@ export function packageLog(name) {
 	const events = make("input", { type: "checkbox", change: renew });
 	const text = make("pre", { tabindex: 0 });
 	const note = make("p", { class: "quiet" });
-	const hint = make("p", { class: "quiet" }, "A time with ~ is estimated. Secrets are hidden. ",
+	const hint = make("p", { class: "quiet" }, "A time with ~ is estimated. ",
 		"In a terminal: ", make("code", {}, `tocsin logs ${name}`));
 	const attributes = { class: "folder log", "data-kind": "package", "data-name": name };
 	const element = make("details", { ...attributes, toggle: renew }, make("summary", {}, "Log"),

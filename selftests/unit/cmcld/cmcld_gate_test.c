@@ -153,9 +153,10 @@ static void a_slow_name_delays_its_user_alone(void **state)
 	ask(1, 0, "haltpkg", NULL);
 	assert_int_equal(client[1].passed, 1);
 	assert_true(client[1].who.root);
-	/* Everybody may look, whatever he is called. */
+	/* Everybody may look, also if his name does not come. */
 	ask(2, 1001, "status", NULL);
-	assert_int_equal(client[2].passed, 1);
+	wait_passed(2);
+	assert_int_equal(client[0].passed, 0);
 	pthread_mutex_unlock(&service);
 	wait_passed(0);
 	assert_string_equal(client[0].who.name, "john");

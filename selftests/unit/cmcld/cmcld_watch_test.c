@@ -37,7 +37,7 @@ static bool is_taken(const struct ipc_conn *conn)
 
 static void on_request(struct ipc_request *request, json_t *args, void *arg)
 {
-	cmcld_watches_add(watches, request, snapshot);
+	cmcld_watches_add(watches, request, true, snapshot);
 }
 
 static const struct ipc_op ops[] = { { "watch", IPC_ROLE_MONITOR, on_request }, { } };

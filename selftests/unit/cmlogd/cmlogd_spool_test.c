@@ -15,7 +15,7 @@
 
 static bool has(const char *directory, const char *words)
 {
-	char *text = spool_read(directory);
+	char *text = spool_read(directory, SPOOL_NAME);
 	bool found = strstr(text, words);
 
 	free(text);
@@ -52,7 +52,7 @@ static void two_files_are_kept(void **state)
 
 	for (int i = 1; i <= 3; i++) {
 		snprintf(lines, sizeof(lines), "line %d\n", i);
-		assert_int_equal(spool_append(".", lines, sizeof(lines)), 0);
+		assert_int_equal(spool_append(".", SPOOL_NAME, lines, sizeof(lines), true), 0);
 	}
 	assert_false(has(".", "line 1"));
 	assert_true(has(".", "line 2") && has(".", "line 3"));

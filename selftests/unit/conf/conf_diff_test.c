@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* An edit is reported exactly if it changes the encoding, and without passwords. */
 #include "conf_case.h"
+#include <conf/conf_redact.h>
 
 #define LINES_MAX	200
 #define EDITS		250	/* of each file */
@@ -196,32 +197,41 @@ static void test_only_the_edit_is_shown(void **unused)
 	      "package p|external_script|/b|/b\n");
 }
 
-static void test_passwords_are_hidden(void **unused)
+static void shown_note(void *arg, const struct conf_change *change)
 {
-	static const char *const secrets[] = {
-		"ocf_param monitor_password=sesame", "ocf_param url=pg://ann:sesame@db/x",
-		"pev_DB_PW sesame", "service_probe http://h/?token=sesame",
-		"service_probe /usr/bin/mysql -psesame",
-		"service_probe /bin/sesame -p1234", "service_probe /bin/sesame -p 123456",
-		"service_probe /bin/x -p 80sesame", "service_probe /bin/x -p 80 -p sesame",
-		"service_probe /usr/bin/redis-cli -p 6379 -a sesame",
-		"service_probe /usr/bin/redis-cli -a sesame ping", "pev_options -asesame",
-		"service_probe /usr/bin/ldapsearch -w sesame", "ocf_param options=-P sesame",
-		"pev_notify https://chat.example/T0/sesame", "ocf_param url=http://h?id=sesame",
-		"service_probe /usr/bin/curl https://ping.example/sesame",
-		"pev_api sesame4Xq81LmZ0pR7vT2y", "ocf_param env_WALG_WORD=sesame",
-		"pev_word sesame\nsecret pev_word",
-		"service_name b\nservice_cmd /bin/sqlplus scott/sesame@orcl",
-		"fs_name /dev/a\nfs_directory /x\nfs_type xfs\nfs_mount_opt password=sesame",
+	char *text = arg;
+
+	snprintf(text + strlen(text), 200, "%s: new %s|", change->keyword, change->new_shown);
+}
+
+/* Each row: lines of a package, and what everybody sees of them in a difference and in the file. */
+static void test_values_are_hidden(void **unused)
+{
+	static const char *const rows[][3] = {
+		{ "ocf_param port=sesame", "new port=(hidden)|", "port=(hidden)\n" },
+		{ "pev_pin sesame", "new (hidden)|", " (hidden)\n" },
+		{ "pev_directory /sesame", "new (hidden)|", " (hidden)\n" },
+		{ "service_probe http://h/sesame", "new (hidden)|", " (hidden)\n" },
+		{ "service_probe /bin/ask sesame", "new (hidden)|", "/bin/ask (hidden)\n" },
+		{ "service_probe /bin/ask", "new /bin/ask|", "/bin/ask\n" },
+		{ "service_name b\nservice_cmd /bin/a;sesame",
+		  "new (hidden)|", "/bin/a(hidden)\n" },
+		{ "fs_name /dev/a\nfs_directory /x\nfs_type xfs\nfs_mount_opt sesame",
+		  "fs_mount_opt: new (hidden)|", " (hidden)\n" },
 	};
-	char text[1000];
+	char text[4000];
 
 	assert_true(load(old, AGENT));
-	for (size_t i = 0; i < sizeof(secrets) / sizeof(secrets[0]); i++) {
-		snprintf(text, sizeof(text), "%s%s\n", AGENT, secrets[i]);
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		snprintf(text, sizeof(text), "%s%s\n", AGENT, rows[i][0]);
 		assert_true(load(new, text));
-		assert_true(differences());
-		assert_null(strstr(seen, "sesame"));
+		*text = '\0';
+		conf_diff(old->conf, new->conf, shown_note, text);
+		assert_non_null(strstr(text, rows[i][1]));
+		assert_null(strstr(text, "sesame"));
+		conf_print_package_hidden(new->conf, new->conf->package, text, sizeof(text));
+		assert_non_null(strstr(text, rows[i][2]));
+		assert_null(strstr(text, "sesame"));
 	}
 }
 
@@ -231,37 +241,22 @@ static void test_stored_lines_are_cut(void **unused)
 	static const char *const rows[][2] = {
 		{ "package p, service_name s: service_cmd: new \"/bin/cli -a sesame\"",
 		  "package p, service_name s: service_cmd: new " },
-		{ "package p: pev_x: 1 -> https://h/sesame", "package p: pev_x: " },
-		{ "package p: ocf_param: new u=https://h/sesame", "package p: ocf_param: new u=" },
+		{ "package p: service_cmd: /a -> \"/a sesame\"", "package p: service_cmd: /a -> " },
+		{ "package p: service_cmd: /a -> /b" },
+		{ "package p: pev_x: 1 -> sesame", "package p: pev_x: " },
+		{ "package p: pev_x: (hidden) -> sesame", "package p: pev_x: (hidden) -> " },
+		{ "package p: ocf_param: new u=sesame", "package p: ocf_param: new u=" },
 		{ "package p: m/X: removed -w sesame", "package p: m/X: removed " },
-		{ "package p: pev_x: new /a -v plain" },
-		{ "package p: pev_word: sesame -> other", "package p: pev_word: " },
-		{ "package q: pev_word: plain -> other" },
 		{ "package p: ocf_param: pw=(hidden) -> pw=(hidden)" },
-		{ "package p: ocf_param: port=80 -> port=8080" },
-		{ "package p: service_probe: http://a/up -> http://b/up" },
+		{ "NODE_NAME n1, FENCE_AGENT a: FENCE_PARAM: new ip=sesame",
+		  "NODE_NAME n1, FENCE_AGENT a: FENCE_PARAM: new ip=" },
 		{ "package keys: node_name: new auth1" },
+		{ "MEMBER_TIMEOUT: 1s -> 2s" },
 		{ "new cluster c: nodes: 2, packages: 0" },
 	};
 
-	assert_true(load(new, AGENT "pev_word other\nsecret pev_word\n"));
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
-		assert_int_equal(conf_secret_change_shown(new->conf, rows[i][0]),
-				 strlen(rows[i][1] ?: rows[i][0]));
-}
-
-static void test_ports_are_shown(void **unused)
-{
-	static const char *const options[] = { "-p 80", "-p 8080:80 -v", "-port=80", "-p 53/udp" };
-	char text[1000];
-
-	assert_true(load(old, AGENT));
-	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
-		snprintf(text, sizeof(text), "%sservice_probe /bin/x %s\n", AGENT, options[i]);
-		assert_true(load(new, text));
-		assert_true(differences());
-		assert_non_null(strstr(seen, options[i]));
-	}
+		assert_int_equal(conf_redact_change(rows[i][0]), strlen(rows[i][1] ?: rows[i][0]));
 }
 
 int main(void)
@@ -271,8 +266,7 @@ int main(void)
 		cmocka_unit_test(test_edits_of_samples),
 		cmocka_unit_test(test_only_the_edit_is_shown),
 		cmocka_unit_test(test_stored_lines_are_cut),
-		cmocka_unit_test(test_passwords_are_hidden),
-		cmocka_unit_test(test_ports_are_shown),
+		cmocka_unit_test(test_values_are_hidden),
 	};
 	int failed;
 

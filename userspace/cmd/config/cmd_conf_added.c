@@ -137,7 +137,7 @@ static void change_check(void *arg, const struct conf_change *change)
 		return;
 	if (!change->old || !change->new)
 		base_str_print(check->block, sizeof(check->block), "%s, %s %s", change->where,
-			       change->keyword, change->new ?: change->old);
+			       change->keyword, change->new_shown ?: change->old_shown);
 	why = obstacle_of(check, change);
 	if (why)
 		refuse(check, change, why);

@@ -2,8 +2,17 @@
 #include "cmd_conf_diff.h"
 
 #include <stdarg.h>
+#include <unistd.h>
 #include <base/base.h>
 #include <base/base_json.h>
+
+static void line_add(struct cmd_changes *changes, const char *noted, const char *printed)
+{
+	if (!changes->quiet)
+		printf("  %s\n", printed);
+	changes->lines = changes->lines ?: json_array();
+	json_array_append_new(changes->lines, json_string(noted));
+}
 
 void cmd_changes_say(struct cmd_changes *changes, const char *format, ...)
 {
@@ -13,10 +22,7 @@ void cmd_changes_say(struct cmd_changes *changes, const char *format, ...)
 	va_start(args, format);
 	vsnprintf(line, sizeof(line), format, args);
 	va_end(args);
-	if (!changes->quiet)
-		printf("  %s\n", line);
-	changes->lines = changes->lines ?: json_array();
-	json_array_append_new(changes->lines, json_string(line));
+	line_add(changes, line, line);
 }
 
 static void package_note(json_t *packages, const struct conf_change *change)
@@ -80,6 +86,28 @@ static bool show_whole(struct cmd_changes *changes, const struct conf_change *ch
 	return false;
 }
 
+static json_t *change_line(const struct conf_change *change, const char *old, const char *new)
+{
+	const char *where = change->where, *colon = *where ? ": " : "", *name = change->keyword;
+
+	if (change->moved)
+		return json_sprintf("%s%s%s: moved up %s", where, colon, name, new);
+	if (old && new)
+		return json_sprintf("%s%s%s: %s -> %s", where, colon, name, old, new);
+	return json_sprintf("%s%s%s: %s %s", where, colon, name, old ? "removed" : "new",
+			    old ?: new);
+}
+
+/* Everybody reads the history, and the output of cmapplyconf often goes to a log. */
+static void say_change(struct cmd_changes *changes, const struct conf_change *change)
+{
+	json_auto_t *shown = change_line(change, change->old_shown, change->new_shown);
+	json_auto_t *whole = change_line(change, change->old, change->new);
+
+	line_add(changes, json_string_value(shown) ?: "",
+		 json_string_value(changes->past || isatty(STDOUT_FILENO) ? whole : shown) ?: "");
+}
+
 static void show_change(void *arg, const struct conf_change *change)
 {
 	struct cmd_changes *changes = arg;
@@ -98,14 +126,8 @@ static void show_change(void *arg, const struct conf_change *change)
 		cmd_changes_say(changes, "takeover waits: %s change of %.*s",
 				change->new ? "longer during a" : changes->past ? "end of a" :
 				"end of an interrupted", (int)strcspn(name, " "), name);
-	else if (change->moved)
-		cmd_changes_say(changes, "%s%s%s: moved up %s", where, colon, name, change->new);
-	else if (change->old && change->new)
-		cmd_changes_say(changes, "%s%s%s: %s -> %s", where, colon, name, change->old,
-				change->new);
 	else
-		cmd_changes_say(changes, "%s%s%s: %s %s", where, colon, name,
-				change->old ? "removed" : "new", change->old ?: change->new);
+		say_change(changes, change);
 }
 
 void cmd_changes_show(struct cmd_changes *changes, const struct conf *old, const struct conf *new)

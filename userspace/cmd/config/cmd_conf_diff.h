@@ -13,7 +13,7 @@
  * @applying: set by the caller; the lines of removed packages and nodes wait in @removals
  * @auto_run: that keyword changes
  * @whole: "package web": one that comes or goes is one line; what is in it is not listed
- * @lines: as they were printed
+ * @lines: for the history, without the values that are not for everybody
  * @packages: for each changed package that stays, the keywords that wait for its next start
  */
 struct cmd_changes {

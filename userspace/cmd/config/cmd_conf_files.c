@@ -10,7 +10,7 @@
 static char printed[CMD_CONF_FILE_MAX];
 
 /* Into @printed. */
-static int print(const struct conf *conf, const char *name, unsigned int *mode)
+static int print(const struct conf *conf, const char *name)
 {
 	const struct conf_package *package = conf && name ? conf_package_by_name(conf, name) : NULL;
 	int length;
@@ -20,7 +20,6 @@ static int print(const struct conf *conf, const char *name, unsigned int *mode)
 	if (name && !package)
 		return cmd_error("there is no package '%s' in cluster %s", name,
 				 conf->cluster.name);
-	*mode = conf_file_mode(conf, package);
 	length = package ? conf_print_package(conf, package, printed, sizeof(printed)) :
 		 conf_print_cluster(conf, printed, sizeof(printed));
 	return length < 0 ? cmd_error("%s: %s", name ?: "the cluster", strerror(-length)) : CMD_OK;
@@ -28,10 +27,9 @@ static int print(const struct conf *conf, const char *name, unsigned int *mode)
 
 char *cmd_conf_text(const struct conf *conf, const char *package)
 {
-	unsigned int mode;
 	char *text;
 
-	if (print(conf, package, &mode))
+	if (print(conf, package))
 		return NULL;
 	text = strdup(printed);
 	if (!text)
@@ -39,7 +37,7 @@ char *cmd_conf_text(const struct conf *conf, const char *package)
 	return text;
 }
 
-static int write_printed(const char *path, mode_t mode)
+static int write_printed(const char *path)
 {
 	int err;
 
@@ -47,15 +45,13 @@ static int write_printed(const char *path, mode_t mode)
 		fputs(printed, stdout);
 		return CMD_OK;
 	}
-	err = base_file_save(path, printed, strlen(printed), mode, true);
+	err = base_file_save(path, printed, strlen(printed), 0600, true);
 	return err ? cmd_error("%s: %s", path, strerror(-err)) : CMD_OK;
 }
 
 int cmd_conf_write(const struct conf *conf, const char *package, const char *path)
 {
-	unsigned int mode = 0600;
-
-	return print(conf, package, &mode) ?: write_printed(path, mode);
+	return print(conf, package) ?: write_printed(path);
 }
 
 int cmd_conf_write_tapes(const struct conf *conf, const char *path)
@@ -64,7 +60,7 @@ int cmd_conf_write_tapes(const struct conf *conf, const char *path)
 
 	if (length < 0)
 		return cmd_error("the tape drives: %s", strerror(-length));
-	return write_printed(path, 0644);
+	return write_printed(path);
 }
 
 int cmd_conf_write_packages(const struct conf *conf, const char *directory)

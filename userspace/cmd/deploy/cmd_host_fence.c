@@ -6,7 +6,6 @@
 #include <sys/mman.h>
 #include <base/base_lines.h>
 #include <conf/conf_fence.h>
-#include <conf/conf_secret.h>
 #include <unistd.h>
 
 #define FILE_MAX	(64 << 10)
@@ -124,12 +123,7 @@ int cmd_fence_option(struct cmd_hosts *hosts, int option, const char *text)
 		return agent_set(fence, text);
 	if (option == CMD_FENCE_FILE)
 		return file_read(hosts, fence, text);
-	if (param_add(fence, text, "--fence-param"))
-		return CMD_USAGE;
-	if (conf_secret_name(text, (size_t)name_length(text)))
-		cmd_error("warning: other users can see the value of --fence-param %.*s in the "
-			  "list of processes; use --fence-file", name_length(text), text);
-	return 0;
+	return param_add(fence, text, "--fence-param") ? CMD_USAGE : 0;
 }
 
 /* ---- the nodes' devices ---- */

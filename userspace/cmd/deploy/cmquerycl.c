@@ -173,15 +173,6 @@ static bool report_subnets(const struct survey *survey, bool verbose)
 	return connected;
 }
 
-/* Any parameter of a fence device may be a password. */
-static mode_t file_mode(const struct cmd_hosts *hosts)
-{
-	for (unsigned int i = 0; i < hosts->count; i++)
-		if (hosts->node[i].fence->agent)
-			return 0600;
-	return 0666;
-}
-
 static int write_file(const struct survey *survey, const struct output *output)
 {
 	const char *path = output->path;
@@ -200,7 +191,7 @@ static int write_file(const struct survey *survey, const struct output *output)
 	err = fflush(out) || ferror(out) ? -(errno ?: EIO) : 0;
 	if (path) {
 		fclose(out);
-		err = err ?: base_file_save(path, text, size, file_mode(&survey->hosts), true);
+		err = err ?: base_file_save(path, text, size, 0600, true);
 		free(text);
 	}
 	return err ? cmd_error("%s: %s", path ?: "standard output", strerror(-err)) : CMD_OK;

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <base/base_json.h>
 #include <ipc/ipc.h>
+#include <status/redact.h>
 #include <status/reports.h>
 #include <status/story.h>
 #include <unistd.h>
@@ -41,6 +42,7 @@ static const struct cmd_help help = {
 	"  --incident ID  explain that incident of the list\n"
 	"  --since TIME   look no further back (default: 7d)\n"
 	"  --until TIME   what happened before then\n"
+	"  --redact       leave out what packages and agents have printed, as for other users\n"
 	"  -f FORMAT      text (default), json\n"
 	"  -v             all details, further steps and the time line\n",
 	.examples =
@@ -56,6 +58,7 @@ struct options {
 	bool list;
 	bool json;
 	bool all;
+	bool redact;
 };
 
 /* The lost node's dump, if it is back and has one; without a word if not. */
@@ -251,6 +254,18 @@ static void incident_refresh(const struct options *options, const char *package,
 	*found = json_incref(latest);
 }
 
+static void sources_redact(json_t *nodes, json_t **status, json_t **reports)
+{
+	json_auto_t *whole = *reports;
+	json_t *node;
+	size_t at;
+
+	json_array_foreach(nodes, at, node)
+		json_array_set_new(nodes, at, redact(NULL, node) ?: json_null());
+	redact_replace(NULL, status);
+	*reports = redact_reports(NULL, whole);
+}
+
 static int tell(const struct options *options, const char *package)
 {
 	json_auto_t *found = ask("cmclconfd.sock", "incidents", record_args(options, package),
@@ -269,6 +284,8 @@ static int tell(const struct options *options, const char *package)
 	status = status_get(nodes);
 	if (reports_is_member(status))
 		reports = reports_ask(cmd_path(CMD_RUN, "."), status, REPORTS_NS);
+	if (options->redact)
+		sources_redact(nodes, &status, &reports);
 	history = ask("cmclconfd.sock", "history-list", json_object(), STATUS_NS);
 	question = (struct story_question){ nodes, package, options->incident, found, status,
 					    json_object_get(history, "history"), may_move,
@@ -288,6 +305,7 @@ int cmwhy_main(int argc, char **argv)
 		{ "until", required_argument, NULL, 'u' },
 		{ "list", no_argument, NULL, 'l' },
 		{ "incident", required_argument, NULL, 'i' },
+		{ "redact", no_argument, NULL, 'r' },
 		{ }
 	};
 	struct options options = { .until = 0 };
@@ -302,6 +320,8 @@ int cmwhy_main(int argc, char **argv)
 			options.list = true;
 		else if (option == 'i')
 			options.incident = optarg;
+		else if (option == 'r')
+			options.redact = true;
 		else if (option == 'v')
 			options.all = cmd_verbose();
 		else if (!strcmp(optarg, "json"))

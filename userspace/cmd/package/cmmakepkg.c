@@ -221,8 +221,7 @@ static int recipe_make(const struct options *options, struct conf *conf, char *t
 		return cmd_usage_error("give the package a name with -n");
 	return recipe_print(&options->recipe, name, text, PACKAGE_FILE_MAX) ?:
 	       package_file_parse(conf, NULL, text, strlen(text)) ?:
-	       package_file_write(options->file, text, conf_file_mode(conf, conf->package),
-				  options->force);
+	       package_file_write(options->file, text, 0600, options->force);
 }
 
 static int legacy_make(const struct options *options, char *text)
@@ -231,17 +230,16 @@ static int legacy_make(const struct options *options, char *text)
 		return cmd_usage_error("a legacy package has no modules or parts: -%c takes only "
 				       "-n and -f", options->legacy);
 	if (options->legacy == 's')
-		return package_file_write(options->file, legacy_control_script, 0755,
+		return package_file_write(options->file, legacy_control_script, 0700,
 					  options->force);
 	legacy_package_print(options->template.name, text, PACKAGE_FILE_MAX);
-	return package_file_write(options->file, text, 0644, options->force);
+	return package_file_write(options->file, text, 0600, options->force);
 }
 
 static int make(const struct options *options, struct conf *conf, char *text)
 {
 	struct conf_template template = options->template;
 	char name[CONF_NAME_MAX + 1];
-	mode_t mode = 0644;
 	size_t used;
 
 	if (options->legacy)
@@ -252,21 +250,15 @@ static int make(const struct options *options, struct conf *conf, char *text)
 		if (old_take(options, conf, text))
 			return CMD_FAILED;
 		template.name = memcpy(name, conf->package->name, sizeof(name));
-		mode = conf_file_mode(conf, conf->package);
 	} else {
 		template.base = true;
 		if (!options->chosen)
 			conf_template_choose(&template, "sg/all");
 	}
-	for (u8 i = 0; i < template.module_count; i++)
-		for (const struct conf_template_value *at = template.values[i]; at && at->name;
-		     at++)
-			if (conf_secret_name(at->name, strlen(at->name)))
-				mode = 0600;
 	used = strlen(text);
 	if (conf_template_print(&template, conf, text + used, PACKAGE_FILE_MAX - used) < 0)
 		return cmd_error("the package is too large");
-	return package_file_write(options->file, text, mode, options->force);
+	return package_file_write(options->file, text, 0600, options->force);
 }
 
 static int values_take(struct conf_template *template, const char *path)

@@ -145,7 +145,6 @@ static int external_write(struct run *run)
 		migrate_script(run->control, out);
 	if (!out || fclose(out))
 		return cmd_error("out of memory");
-	/* Control scripts often hold passwords. */
 	return package_file_write(run->external, run->external_text, 0700, run->force);
 }
 
@@ -159,9 +158,7 @@ static int migrate(struct run *run)
 		cmd_error("out of memory");
 	else if (!package_file_writable(run->output, run->force) && !package_load(run) &&
 		 !script_load(run) && !package_make(run) && !(run->external && external_write(run)))
-		code = package_file_write(run->output, run->text,
-					  conf_file_mode(run->conf, run->conf->package),
-					  run->force);
+		code = package_file_write(run->output, run->text, 0600, run->force);
 	free(run->conf);
 	free(run->control);
 	free(run->old);

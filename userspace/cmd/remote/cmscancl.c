@@ -3,7 +3,6 @@
 #include "cmd_remote_run.h"
 
 #include <ftw.h>
-#include <pthread.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -11,24 +10,25 @@
 #include <base/child.h>
 #include <base/base_save.h>
 #include <conf/conf_print.h>
-#include <installed/installed_history.h>
-#include <secret/secret.h>
+#include <log/event_redact.h>
 
 #define ITEM_S		60
 #define ITEM_MAX	(8 << 20)
 #define PACK_NS		(600 * BASE_NS_PER_S)
-#define HISTORY_DIR	"/var/lib/tocsin/history"
 #define JOURNAL		"journalctl -q --no-pager -o short-iso-precise --since -14d "
 
 static const struct cmd_help help = {
-	.usage = "[-n NODE]... [-s | -o FILE]",
+	.usage = "[-n NODE]... [--private] [-s | -o FILE]",
 	.text =
 	"Collects what a bug report needs from all nodes into one archive: versions, status,\n"
-	"configuration, networks, disks and logs. The key and the tokens are not collected, and\n"
-	"passwords are hidden; see files.rst. It changes nothing. Only root may use it.\n\n"
-	"  -n NODE   only from this node; may be repeated\n"
-	"  -o FILE   the archive, tar with gzip; default: tocsin-CLUSTER-TIME.tar.gz\n"
-	"  -s        print the same as text instead\n\n"
+	"configuration, networks, disks and events. The key and the tokens are not collected;\n"
+	"see files.rst. It changes nothing. Only root may use it.\n\n"
+	"  -n NODE    only from this node; may be repeated\n"
+	"  -o FILE    the archive, tar with gzip; default: tocsin-CLUSTER-TIME.tar.gz\n"
+	"  -s         print the same as text instead\n"
+	"  --private  also what may hold passwords: the values of variables and parameters,\n"
+	"             the arguments of commands, the packages' logs, the daemons' whole\n"
+	"             journal, and the findings of cmcheckconf\n\n"
 	"Exit status: 0 complete; 1 failed, or the archive lacks a node; 2 wrong options.\n",
 	.examples =
 	"  cmscancl -o /tmp/report.tar.gz\n",
@@ -38,31 +38,38 @@ static const struct cmd_help help = {
 static const struct item {
 	const char *file;
 	const char *command;
+	enum { ALWAYS, REDACTED, PRIVATE } when;
 } items[] = {
 	{ "system", "cmversion; uname -a; date; uptime; "
-	  "cat /etc/os-release /proc/cmdline; free -m" },
-	{ "status", "cmviewcl -v" },
-	{ "status-lines", "cmviewcl -v -f line" },
-	{ "why", "cmwhy" },
-	{ "options", "cat /etc/tocsin/tocsin.conf; ls -l /etc/tocsin /var/lib/tocsin /var/crash" },
+	  "cat /etc/os-release /proc/cmdline; free -m", ALWAYS },
+	{ "status", "cmviewcl -v --redact", REDACTED },
+	{ "status", "cmviewcl -v", PRIVATE },
+	{ "status-lines", "cmviewcl -v -f line --redact", REDACTED },
+	{ "status-lines", "cmviewcl -v -f line", PRIVATE },
+	{ "why", "cmwhy --redact", REDACTED },
+	{ "why", "cmwhy", PRIVATE },
+	{ "options", "cat /etc/tocsin/tocsin.conf; ls -l /etc/tocsin /var/lib/tocsin /var/crash",
+	  ALWAYS },
 	{ "units", "systemctl --no-pager --all list-units 'tocsin*'; "
-	  "systemctl --no-pager --failed" },
-	{ "processes", "ps -eo pid,ppid,user,stat,cls,pri,rss,time,wchan:24,comm" },
-	{ "network", "ip -s -d address; ip route; ip -6 route; cat /etc/hosts" },
-	{ "storage", "lsblk; cat /proc/mounts; df -l; cmvgchange -l; cmtape list" },
-	{ "journal", JOURNAL "-n 20000 -u 'tocsin*'" },
-	{ "kernel", JOURNAL "-n 5000 _TRANSPORT=kernel" },
+	  "systemctl --no-pager --failed", ALWAYS },
+	{ "processes", "ps -eo pid,ppid,user,stat,cls,pri,rss,time,wchan:24,comm", ALWAYS },
+	{ "network", "ip -s -d address; ip route; ip -6 route; cat /etc/hosts", ALWAYS },
+	{ "storage", "lsblk; findmnt -lo TARGET,SOURCE,FSTYPE,VFS-OPTIONS; df -l; cmvgchange -l; "
+	  "cmtape list", ALWAYS },
+	{ "journal", JOURNAL "-n 20000 -t cmcld -t cmsrvassistd | grep -a ': " EVENT_PREFIX "'",
+	  REDACTED },
+	{ "journal", JOURNAL "-n 20000 -u 'tocsin*'", PRIVATE },
+	{ "kernel", JOURNAL "-n 5000 _TRANSPORT=kernel", ALWAYS },
 	{ "package-logs", "find /var/log/tocsin -name '*.log' ! -name cmomd.log "
-	  "-exec tail -v -n 500 {} +" },
+	  "-exec tail -v -n 500 {} +", PRIVATE },
 };
 
-static const struct item check = { "cmcheckconf", "cmcheckconf -v" };
+static const struct item check = { "cmcheckconf", "cmcheckconf -v", PRIVATE };
 
-/* @lock: for @secrets; @top: a private directory; @name: the one in it that is packed */
+/* @top: a private directory; @name: the one in it that is packed */
 struct scan {
 	struct remote remote;
-	pthread_mutex_t lock;
-	struct secrets secrets;
+	bool private;
 	bool text;
 	bool failed;
 	char top[BASE_PATH_MAX];
@@ -87,22 +94,16 @@ static int file_write(const struct scan *scan, const char *path, const char *tex
 }
 
 /* From any thread. */
-static void save(struct scan *scan, const char *directory, const char *file, const char *text,
-		 size_t size)
+static void save(struct scan *scan, const char *directory, const char *file, const char *text)
 {
-	char path[BASE_PATH_MAX], *shown;
+	char path[BASE_PATH_MAX];
 	int err;
 
-	pthread_mutex_lock(&scan->lock);
-	secrets_learn(&scan->secrets, text, size);
-	shown = secrets_hide(&scan->secrets, text, size);
-	pthread_mutex_unlock(&scan->lock);
 	base_str_print(path, sizeof(path), "%s/%s/%s", scan->top, scan->name, directory);
 	if (!scan->text)
 		mkdir(path, 0700);
 	base_str_print(path + strlen(path), sizeof(path) - strlen(path), "/%s", file);
-	err = shown ? file_write(scan, path, shown) : -ENOMEM;
-	free(shown);
+	err = file_write(scan, path, text);
 	if (err && !__atomic_exchange_n(&scan->failed, true, __ATOMIC_RELAXED))
 		cmd_error("%s: %s", scan->text ? "standard output" : path, strerror(-err));
 }
@@ -110,20 +111,22 @@ static void save(struct scan *scan, const char *directory, const char *file, con
 static void conf_save(struct scan *scan)
 {
 	const struct conf *conf = scan->remote.conf;
+	typeof(conf_print_package) *print = scan->private ? conf_print_package :
+					    conf_print_package_hidden;
 	char *text = malloc(ITEM_MAX), file[CONF_NAME_MAX + 8];
 
 	if (!text) {
 		scan->failed = cmd_error("out of memory");
 		return;
 	}
-	conf_print_cluster_hidden(conf, text, ITEM_MAX);
-	save(scan, "configuration", "cluster.ascii", text, strlen(text));
+	(scan->private ? conf_print_cluster : conf_print_cluster_hidden)(conf, text, ITEM_MAX);
+	save(scan, "configuration", "cluster.ascii", text);
 	if (conf_print_tapes(conf, text, ITEM_MAX) > 0)
-		save(scan, "configuration", "tapes.ascii", text, strlen(text));
+		save(scan, "configuration", "tapes.ascii", text);
 	for (u16 i = 0; i < conf->package_count; i++) {
-		conf_print_package_hidden(conf, &conf->package[i], text, ITEM_MAX);
+		print(conf, &conf->package[i], text, ITEM_MAX);
 		base_str_print(file, sizeof(file), "%s.pkg", conf->package[i].name);
-		save(scan, "configuration", file, text, strlen(text));
+		save(scan, "configuration", file, text);
 	}
 	free(text);
 }
@@ -135,6 +138,36 @@ static int take(void *arg, int fd, const char *data, size_t size)
 	if (ftell(arg) + (long)size > ITEM_MAX)
 		return -EFBIG;
 	return fwrite(data, 1, size, arg) < size ? -ENOMEM : 0;
+}
+
+/* Copies the output of a command. The journals of releases up to 0.6 have quotations in events. */
+static void events_redact(FILE *out, char *text)
+{
+	char shown[EVENT_TEXT_MAX], *line;
+
+	while ((line = strsep(&text, "\n")) && (text || *line)) {
+		const char *event = strstr(line, EVENT_PREFIX);
+
+		if (event && event_redact(event, shown))
+			fprintf(out, "%.*s%s\n", (int)(event - line), line, shown);
+		else
+			fprintf(out, "%s\n", line);
+	}
+}
+
+static void save_redacted(struct scan *scan, const char *directory, const char *file, char *text)
+{
+	char *shown = NULL;
+	size_t size;
+	FILE *out = open_memstream(&shown, &size);
+
+	if (out)
+		events_redact(out, text);
+	if (out && !fclose(out))
+		save(scan, directory, file, shown);
+	else
+		__atomic_store_n(&scan->failed, cmd_error("out of memory"), __ATOMIC_RELAXED);
+	free(shown);
 }
 
 static void item_save(struct scan *scan, struct remote_node *node, const struct item *item)
@@ -151,15 +184,17 @@ static void item_save(struct scan *scan, struct remote_node *node, const struct 
 	}
 	fprintf(out, "%s# %s\n", node->name, item->command);
 	code = remote_run(node, &run);
-	/* The half of a secret would not be recognized. */
-	if (code < 0 && !fflush(out))
-		fseek(out, (char *)memrchr(text, '\n', size) - text + 1, SEEK_SET);
 	if (code < 0)
-		fprintf(out, "[%s]\n", node->error);
+		fprintf(out, "\n[%s]\n", node->error);
 	else if (code)
 		fprintf(out, "[exit status %d]\n", code);
 	fclose(out);
-	save(scan, node->name, item->file, text, size);
+	for (char *zero = text; (zero = memchr(zero, 0, size - (size_t)(zero - text)));)
+		*zero = '?';
+	if (item->when == REDACTED)
+		save_redacted(scan, node->name, item->file, text);
+	else
+		save(scan, node->name, item->file, text);
 	free(text);
 }
 
@@ -168,31 +203,8 @@ static void node_save(struct remote_node *node, void *arg)
 	struct scan *scan = arg;
 
 	for (size_t i = 0; i < sizeof(items) / sizeof(items[0]) && !node->away; i++)
-		item_save(scan, node, &items[i]);
-}
-
-/* No program logs the key, but a package's script might. */
-static void keys_add(struct secrets *secrets)
-{
-	static const char *const files[] = { "key", "key.next", "key.former" };
-
-	for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++) {
-		char *text, *rest, *word;
-
-		if (base_file_read(cmd_path(CMD_ETC, files[i]), 4096, &text) < 0)
-			continue;
-		for (rest = text; (word = strsep(&rest, " \t\r\n")); )
-			if (strlen(word) >= 32)
-				secrets_add(secrets, word, strlen(word));
-		free(text);
-	}
-}
-
-static void secrets_collect(struct scan *scan)
-{
-	installed_history_secrets(&scan->secrets, HISTORY_DIR);
-	secrets_add_conf(&scan->secrets, scan->remote.conf);
-	keys_add(&scan->secrets);
+		if (items[i].when != (scan->private ? REDACTED : PRIVATE))
+			item_save(scan, node, &items[i]);
 }
 
 /* Return: whether all chosen nodes have answered. */
@@ -200,7 +212,6 @@ static bool collect(struct scan *scan)
 {
 	bool whole = true;
 
-	secrets_collect(scan);
 	conf_save(scan);
 	cmd_progress("collecting from the nodes");
 	remote_in_parallel(&scan->remote, node_save, scan);
@@ -209,7 +220,7 @@ static bool collect(struct scan *scan)
 		if (node->away)
 			whole = !remote_complain(node);
 	/* It waits long for a node that is away, and then checks none. */
-	if (whole && scan->remote.self->chosen)
+	if (whole && scan->private && scan->remote.self->chosen)
 		item_save(scan, scan->remote.self, &check);
 	return whole;
 }
@@ -281,16 +292,18 @@ static int report(struct scan *scan, const char *path)
 
 int cmscancl_main(int argc, char **argv)
 {
-	static struct scan scan = { .lock = PTHREAD_MUTEX_INITIALIZER };
+	static const struct option longs[] = { { "private", no_argument, NULL, 'p' }, { } };
+	static struct scan scan;
 	struct remote_names names = { 0 };
 	const char *path = NULL;
 	int option, code;
 
-	while ((option = cmd_option(argc, argv, "n:o:s", NULL, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "n:o:s", longs, &help)) != -1) {
 		if (option == 'n' && remote_names_add(&names, optarg))
 			return CMD_USAGE;
 		path = option == 'o' ? optarg : path;
 		scan.text |= option == 's';
+		scan.private |= option == 'p';
 	}
 	if (optind < argc)
 		return cmd_usage_error("'%s' is not expected; the archive needs -o", argv[optind]);
@@ -299,7 +312,6 @@ int cmscancl_main(int argc, char **argv)
 	if (path && scan.text)
 		return cmd_usage_error("give -s or -o, not both");
 	code = remote_open(&scan.remote, &names) ?: report(&scan, path);
-	secrets_free(&scan.secrets);
 	remote_close(&scan.remote);
 	return code;
 }

@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include <base/base_json.h>
-#include <conf/conf_secret.h>
 #include <conf/conf_replica.h>
 #include <ipc/attribute.h>
 #include <ipc/replica_report.h>
@@ -44,17 +43,6 @@ static const char *socket_path(void)
 	return cmd_path(CMD_RUN, "cmcld.sock");
 }
 
-/* A list on a terminal gets copied into tickets. Scripts get every value. */
-static const char *value_shown(const json_t *entry)
-{
-	const char *name = base_json_text(entry, "name");
-
-	if (strncmp(name, CONF_ATTR_SCORE, strlen(CONF_ATTR_SCORE)) &&
-	    conf_secret_name(name, strlen(name)) && isatty(STDOUT_FILENO))
-		return "(hidden; name the attribute to see it)";
-	return base_json_text(entry, "value");
-}
-
 static void list(const json_t *table, const char *node)
 {
 	static const char format[] = "%-14s %-12s %-10s %-26s %s\n";
@@ -71,7 +59,7 @@ static void list(const json_t *table, const char *node)
 		if (!node || !strcmp(node, own))
 			printf(format, base_json_text(entry, "scope"), *own ? own : "-",
 			       base_json_flag(entry, "transient") ? "transient" : "durable",
-			       base_json_text(entry, "name"), value_shown(entry));
+			       base_json_text(entry, "name"), base_json_text(entry, "value"));
 	}
 }
 

@@ -12,7 +12,6 @@
 
 #include <base/child_start.h>
 #include <conf/conf_agent.h>
-#include <conf/conf_secret.h>
 #include <conf/conf_replica.h>
 #include <conf/conf_service.h>
 
@@ -150,10 +149,7 @@ int cmd_pgconf_call(const struct conf *conf, const struct conf_package *package,
 
 json_t *cmd_pgconf_difference(const struct conf_package *package, char *line)
 {
-	size_t shown = conf_secret_change_shown(NULL, cmd_plain(line));
-
-	return json_sprintf("package %s: %.*s%s", package->name, (int)shown, line,
-			    line[shown] ? CONF_HIDDEN_TEXT : "");
+	return json_sprintf("package %s: %s", package->name, cmd_plain(line));
 }
 
 static struct plan plan_show(const struct conf_package *package, char *text, FILE *stream)

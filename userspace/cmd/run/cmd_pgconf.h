@@ -37,7 +37,7 @@ int cmd_pgconf_call(const struct conf *conf, const struct conf_package *package,
 int cmd_pgconf_change(const struct conf *conf, const struct conf_package *package,
 		      const char *const *requests, enum cmd_pgconf_mode mode);
 
-/* A line "NAME: OLD -> NEW" for people, with the package and without secrets. A new reference. */
+/* A line "NAME: OLD -> NEW" for people, with the package. A new reference. */
 json_t *cmd_pgconf_difference(const struct conf_package *package, char *line);
 
 /* Where the settings of @package lie in a @directory of cmgetconf --save. Return: @path. */

@@ -14,6 +14,7 @@
 #include <ipc/ipc.h>
 #include <status/problem.h>
 #include <status/problem_frozen.h>
+#include <status/redact.h>
 #include <status/reports.h>
 #include <unistd.h>
 
@@ -41,6 +42,7 @@ static const struct cmd_help help = {
 	"  -s config     what is configured, without states; for root\n"
 	"  -w [SECONDS]  show it until Ctrl-C, redrawn at each change and every SECONDS (2)\n"
 	"  --explain     write for people, as on a terminal, also into a pipe or file\n"
+	"  --redact      leave out what packages and agents have printed, as for other users\n"
 	"  -c CLUSTER    fail if this node is in another cluster\n"
 	"  -r RELEASE    taken for the sake of old scripts; there is one layout\n\n"
 	"With CMVIEWCL_BRIEF=1 in the environment, -f line without -v leaves out the names of\n"
@@ -57,6 +59,7 @@ static const struct cmd_help help = {
 struct view {
 	enum cmd_format format;
 	struct view_filter filter;
+	bool redact;
 	const char *cluster;
 	const char **nodes, **sites;	/* of -n, with room for those of the sites; of -S */
 	bool configured;
@@ -201,7 +204,8 @@ static json_t *reports_for(const struct view *view, json_t *status)
 
 static void judge(const struct view *view, json_t *status)
 {
-	json_auto_t *reports = reports_for(view, status), *own = with_self(status);
+	json_auto_t *whole = reports_for(view, status), *own = with_self(status);
+	json_auto_t *reports = view->redact ? redact_reports(NULL, whole) : json_incref(whole);
 	json_t *node;
 	size_t at;
 
@@ -215,9 +219,10 @@ static void judge(const struct view *view, json_t *status)
 		view_fill(status, reports);
 }
 
-static void print(FILE *out, json_t *status, void *arg)
+static void print(FILE *out, json_t *whole, void *arg)
 {
 	const struct view *view = arg;
+	json_auto_t *status = view->redact ? redact(NULL, whole) : json_incref(whole);
 
 	if (!view->configured)
 		judge(view, status);
@@ -273,7 +278,9 @@ static int seconds_parse(int argc, char **argv, unsigned int *seconds)
 /* @packages, and the lists of @view: room for as many names as there are arguments. */
 static int options_parse(int argc, char **argv, struct view *view, const char **packages)
 {
-	static const struct option longs[] = { { "explain", no_argument, NULL, 'e' }, { } };
+	static const struct option longs[] = {
+		{ "explain", no_argument, NULL, 'e' }, { "redact", no_argument, NULL, 'R' }, { }
+	};
 	const char **nodes = view->nodes, **sites = view->sites;
 	int option, code = 0;
 
@@ -283,6 +290,8 @@ static int options_parse(int argc, char **argv, struct view *view, const char **
 			view->filter.verbose = true;
 		else if (option == 'e')
 			view->filter.piped = false;
+		else if (option == 'R')
+			view->redact = true;
 		else if (option == 'n')
 			*nodes++ = optarg;
 		else if (option == 'p')

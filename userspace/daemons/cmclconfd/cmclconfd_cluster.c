@@ -65,21 +65,24 @@ static void run_node_call(struct ipc_job *job)
 				      json_object_get(job->args, "args"), call.text);
 	if (call.args && !strcmp(call.op, "start-cmcld"))
 		source_add(job, conf, call.args);
-	free(conf);
 	if (!call.args) {
+		free(conf);
 		ipc_job_fail(job, EACCES, "%s", call.text);
 		return;
 	}
+	json_object_set_new(call.args, "quotes", json_true());
 	call.timeout_ns = 130 * BASE_NS_PER_S;
 	call.progress = pass_progress;
 	call.progress_arg = job;
 	clconfd_call_run(clconfd_of(job), &call);
-	clconfd_role_log(job->request, call.op, call.error, call.text);
+	clconfd_role_log(job->request, call.op, call.error);
 	if (call.error)
 		ipc_job_fail(job, call.error, "%s: %s", node, call.text);
 	else
 		job->result = json_incref(call.result);
 	clconfd_call_clear(&call);
+	clconfd_role_redact(job, conf);
+	free(conf);
 }
 
 /* What a role may allow is judged in the job, which may wait for the user's name. */
@@ -251,7 +254,7 @@ static void done_install(struct ipc_job *job)
 static void run_install(struct ipc_job *job)
 {
 	clconfd_install_run(job);
-	clconfd_role_log(job->request, "install", job->error, job->text);
+	clconfd_role_log(job->request, "install", job->error);
 }
 
 static void op_install(struct ipc_request *request, json_t *args, void *arg)

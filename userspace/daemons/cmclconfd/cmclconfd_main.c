@@ -7,7 +7,7 @@
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_resolve.h"
 #include "cmclconfd_settle.h"
-#include "cmclconfd_secret.h"
+#include "cmclconfd_role.h"
 #include "cmclconfd_standby.h"
 #include "cmclconfd_tokens.h"
 #include "cmclconfd_upkeep.h"
@@ -137,7 +137,6 @@ static int serve_local(struct clconfd *daemon, int fd)
 		.user_request_max = IPC_USER_REQUEST_MAX,
 		.idle_ns = CLIENT_IDLE_NS,
 		.ops = local_ops,
-		.outgoing = clconfd_secrets_outgoing,
 		.arg = daemon,
 	};
 	unsigned int used = 0;
@@ -155,7 +154,7 @@ static int serve_remote(struct clconfd *daemon, int fd)
 	struct net_call_server_config calls = {
 		.event = daemon->event,
 		.ops = clconfd_node_ops,
-		.outgoing = clconfd_secrets_outgoing,
+		.outgoing = clconfd_role_outgoing,
 		.role = IPC_ROLE_FULL_ADMIN,
 		.idle_ns = CLIENT_IDLE_NS,
 		.arg = daemon,

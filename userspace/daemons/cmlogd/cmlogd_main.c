@@ -19,7 +19,7 @@
 #include <base/base_level.h>
 #include <base/base_notify.h>
 #include <base/base_option.h>
-#include <log/event.h>
+#include <log/event_redact.h>
 #include <log/logring.h>
 
 #include "cmlogd_former.h"
@@ -47,17 +47,17 @@ static void stop(int signal)
 }
 
 /* An event gets a field for each of its keys, and the identifier that the catalog knows. */
-static int journal_write(int priority, const struct logring_record *record)
+static int journal_write(int priority, const struct logring_record *record, const char *text)
 {
 	static struct event_fields fields;
 	static struct event_line event;
 	bool is_event = record->kind == LOGRING_EVENT &&
-			!event_line_parse(&event, record->text, record->length);
+			!event_line_parse(&event, text, strlen(text));
 	const struct event_kind *kind = is_event ? event_kind_find(event.what) : NULL;
 
 	fields.count = 0;
 	fields.used = 0;
-	event_fields_add(&fields, "MESSAGE=%.*s", (int)record->length, record->text);
+	event_fields_add(&fields, "MESSAGE=%s", text);
 	event_fields_add(&fields, "PRIORITY=%d", kind ? kind->priority : priority);
 	event_fields_add(&fields, "SYSLOG_IDENTIFIER=" IDENTIFIER);
 	event_fields_add(&fields, "SYSLOG_FACILITY=%d", LOG_DAEMON >> 3);
@@ -72,14 +72,18 @@ static int journal_write(int priority, const struct logring_record *record)
 static void line_write(const struct options *options, int priority,
 		       const struct logring_record *record)
 {
+	char whole[LOGRING_TEXT + 1], shown[EVENT_TEXT_MAX];
+
 	if (options->to_stdout) {
 		printf("%" PRIu64 ".%09" PRIu64 " <%d> %.*s\n",
 		       record->t_ns / 1000000000, record->t_ns % 1000000000,
 		       priority, record->length, record->text);
 		return;
 	}
-	if (journal_write(priority, record))
-		syslog(priority, "%.*s", (int)record->length, record->text);
+	base_str_print(whole, sizeof(whole), "%.*s", (int)record->length, record->text);
+	event_redact(whole, shown);
+	if (journal_write(priority, record, shown))
+		syslog(priority, "%s", shown);
 }
 
 static void lost_write(const struct options *options, u64 lost)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Writes both copies of the spool (log/spool.h). A disk that hangs delays only its own copy. */
+/* Writes both copies of each spool (log/spool.h). A disk that hangs delays only its own copy. */
 #ifndef CMLOGD_SPOOL_H
 #define CMLOGD_SPOOL_H
 

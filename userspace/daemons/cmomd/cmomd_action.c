@@ -162,7 +162,7 @@ static void work_log(const struct work *work, const struct ipc_job *job)
 		base_str_print(user, sizeof(user), "uid %u", call->client->uid);
 	omd_log(BASE_LOG_NOTICE, "%s from %s: %s %s %s: %s", user,
 		call->client->tcp ? call->client->host : "this node", work->action->verb,
-		work->action->class, work->name, job->error ? job->text : "done");
+		work->action->class, work->name, job->error ? "not done" : "done");
 }
 
 static json_t *preview_of(json_t *result)

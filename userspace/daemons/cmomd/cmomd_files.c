@@ -5,7 +5,6 @@
 #include "cmomd_role.h"
 
 #include <conf/conf_print.h>
-#include <secret/secret.h>
 #include <status/history.h>
 
 #include <stdlib.h>
@@ -24,22 +23,14 @@ static json_t *lines_of(char *text)
 /* Return: NULL without memory. */
 static json_t *file_lines(const struct conf *conf, const struct conf_package *package, bool whole)
 {
-	struct secrets secrets = { 0 };
 	char *text = malloc(FILE_MAX);
-	json_auto_t *lines = NULL;
-	json_t *shown;
+	json_t *lines = NULL;
 
 	if (text && (whole ? conf_print_package : conf_print_package_hidden)(conf, package, text,
 									     FILE_MAX) >= 0)
 		lines = lines_of(text);
 	free(text);
-	if (whole)
-		return json_incref(lines);
-	/* One line may repeat the secret of another. */
-	secrets_add_conf(&secrets, conf);
-	shown = secrets_hide_json(&secrets, lines);
-	secrets_free(&secrets);
-	return shown;
+	return lines;
 }
 
 void omd_files_package(struct omd_call *call)
@@ -48,7 +39,8 @@ void omd_files_package(struct omd_call *call)
 						       "package");
 	const struct conf *conf = omd_conf(call->omd);
 	const struct conf_package *package = conf && name ? conf_package_by_name(conf, name) : NULL;
-	bool whole = omd_role_is_full(call);
+	const struct redact_reader reader = omd_role_reader(call);
+	bool whole = redact_may_read(&reader, name);
 	json_t *lines = package ? file_lines(conf, package, whole) : NULL;
 
 	if (!name)
@@ -66,7 +58,6 @@ void omd_files_package(struct omd_call *call)
 
 static void on_history(void *arg, const struct omd_view *view)
 {
-	const struct omd_call *call = arg;
 	json_t *history, *origin;
 	size_t at;
 
@@ -77,12 +68,12 @@ static void on_history(void *arg, const struct omd_view *view)
 	}
 	history = json_deep_copy(json_object_get(view->answers->value, "history")) ?: json_array();
 	json_array_foreach(history, at, origin)
-		history_secrets_hide(origin, omd_conf(call->omd));
+		history_redact(origin);
 	omd_reply_json(arg, 200, json_pack("{s:o}", "history", history));
 }
 
 void omd_files_history(struct omd_call *call)
 {
-	if (omd_look(call->omd, OMD_HISTORY, NULL, on_history, call))
+	if (omd_look(call->omd, call, OMD_HISTORY, NULL, on_history, call))
 		omd_reply_error(call, 500, ENOMEM, NULL, "out of memory");
 }

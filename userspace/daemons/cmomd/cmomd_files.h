@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The configuration for users who may look. Only root may know its secrets. */
+/* The configuration for users who may look. Only administrators get its values. */
 #ifndef CMOMD_FILES_H
 #define CMOMD_FILES_H
 

@@ -2,6 +2,7 @@
 /* Asks what a class needs, and turns the answers into a view of the cluster. */
 #include "cmomd_conf.h"
 #include "cmomd_query.h"
+#include "cmomd_role.h"
 
 #include <status/reports.h>
 
@@ -17,6 +18,7 @@
  */
 struct look {
 	struct omd *omd;
+	const struct omd_call *call;
 	unsigned int sources;
 	void (*done)(void *arg, const struct omd_view *view);
 	void *arg;
@@ -46,7 +48,20 @@ static void reports_take(struct look *look, const struct omd_answer *answers, un
 			    answers[i].error == -ETIMEDOUT ? json_null() : answers[i].value);
 }
 
-static void look_end(struct look *look)
+/* The answers may be shared with other callers, so the look gets its own. */
+static void look_redact(struct look *look)
+{
+	struct redact_reader reader = { 0 };
+	json_auto_t *reports = look->reports;
+
+	if (look->call)
+		reader = omd_role_reader(look->call);
+	look->reports = redact_reports(&reader, reports);
+	for (unsigned int i = 0; i < look->count; i++)
+		redact_replace(&reader, &look->answers[i].value);
+}
+
+static void look_show(struct look *look)
 {
 	struct omd_view view = {
 		.self = look->omd->options.node,
@@ -65,9 +80,15 @@ static void look_end(struct look *look)
 		reports_mark_halted(look->reports, halted);
 	}
 	look->done(look->arg, &view);
+	json_decref(halted);
+}
+
+static void look_end(struct look *look)
+{
+	look_redact(look);
+	look_show(look);
 	for (unsigned int i = 0; i < look->count; i++)
 		json_decref(look->answers[i].value);
-	json_decref(halted);
 	json_decref(look->reports);
 	free(look->answers);
 	free(look);
@@ -200,8 +221,8 @@ static int ask_nodes(struct omd *omd, struct omd_round *round, struct omd_questi
 	return err;
 }
 
-int omd_look(struct omd *omd, unsigned int sources, json_t *event_args,
-	     void (*done)(void *arg, const struct omd_view *view), void *arg)
+int omd_look(struct omd *omd, const struct omd_call *call, unsigned int sources,
+	     json_t *event_args, void (*done)(void *arg, const struct omd_view *view), void *arg)
 {
 	const struct {
 		unsigned int source;
@@ -237,6 +258,7 @@ int omd_look(struct omd *omd, unsigned int sources, json_t *event_args,
 		return err;
 	}
 	look->omd = omd;
+	look->call = call;
 	look->sources = sources;
 	look->done = done;
 	look->arg = arg;

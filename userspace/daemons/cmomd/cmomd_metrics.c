@@ -228,7 +228,7 @@ static void on_view(void *arg, const struct omd_view *view)
 
 void omd_metrics(struct omd_call *call)
 {
-	if (omd_look(call->omd, OMD_CMCLD_OWN | OMD_CMLVMD | OMD_CMTAPED | OMD_STANDBY |
+	if (omd_look(call->omd, NULL, OMD_CMCLD_OWN | OMD_CMLVMD | OMD_CMTAPED | OMD_STANDBY |
 		     OMD_OUTSIDE, NULL, on_view, call))
 		omd_reply_error(call, 500, ENOMEM, NULL, "out of memory");
 }

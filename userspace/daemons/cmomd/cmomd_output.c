@@ -39,7 +39,7 @@ void omd_output(struct omd_call *call)
 {
 	const char *name = argument(call, "package"), *events = argument(call, "events");
 	const struct conf *conf = omd_conf(call->omd);
-	json_auto_t *args = json_pack("{s:s*,s:b,s:b}", "package", name, "hide", true, "events",
+	json_auto_t *args = json_pack("{s:s*,s:b}", "package", name, "events",
 				      events && !strcmp(events, "1"));
 	char why[OMD_TEXT_MAX];
 
@@ -49,6 +49,6 @@ void omd_output(struct omd_call *call)
 		omd_reply_error(call, 404, ENOENT, NULL, "package %.100s is not configured", name);
 	else if (!omd_role_allows(call, "output", name, why))
 		omd_reply_error(call, 403, EACCES, NULL, "%s", why);
-	else if (!args || omd_look(call->omd, OMD_OUTPUT, args, on_view, call))
+	else if (!args || omd_look(call->omd, call, OMD_OUTPUT, args, on_view, call))
 		omd_reply_error(call, 500, ENOMEM, NULL, "out of memory");
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmomd_query.h"
 
+#include "cmomd_role.h"
 #include "query.h"
 
 #include <stdlib.h>
@@ -104,7 +105,7 @@ static json_t *events_wanted(const struct query *query)
 
 /* ---- answers ---- */
 
-/* Clients that ask the same at the same time get the same text, made once. */
+/* Clients of one user that ask the same at the same time get the same text, made once. */
 static struct {
 	char *signature;
 	struct omd_shared *text;
@@ -113,8 +114,11 @@ static unsigned int recent_turn;
 
 static char *signature_of(const struct omd_call *call, const struct omd_view *view)
 {
-	char *text = strdup(call->uri);
+	const struct role_user user = omd_role_reader(call).user;
+	char *text;
 
+	if (asprintf(&text, "%d %s@%s %s", user.root, user.name, user.host, call->uri) < 0)
+		return NULL;
 	for (unsigned int i = 0; i < view->count && text; i++) {
 		char *longer = NULL;
 
@@ -300,7 +304,7 @@ void omd_query(struct omd_call *call, const struct omd_class *class, const char 
 		return;
 	}
 	wanted = class->sources & OMD_EVENTS ? events_wanted(&asked->query) : NULL;
-	if (omd_look(call->omd, class->sources, wanted, on_view, asked)) {
+	if (omd_look(call->omd, call, class->sources, wanted, on_view, asked)) {
 		omd_reply_error(call, 500, ENOMEM, NULL, "out of memory");
 		free(asked->key);
 		free(asked);

@@ -66,12 +66,9 @@ bool omd_role_allows(const struct omd_call *call, const char *op, const char *pa
 	return false;
 }
 
-bool omd_role_is_full(const struct omd_call *call)
+struct redact_reader omd_role_reader(const struct omd_call *call)
 {
-	const struct conf *conf = omd_conf(call->omd);
-	const struct role_user user = user_of(call);
-
-	return conf && role_of(conf, &user, NULL) >= ROLE_FULL_ADMIN;
+	return (struct redact_reader){ omd_conf(call->omd), user_of(call) };
 }
 
 void omd_role_sign(struct ipc_call *request, json_t *as)

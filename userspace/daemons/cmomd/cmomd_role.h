@@ -9,6 +9,8 @@
 
 #include "cmomd_http.h"
 
+#include <status/redact.h>
+
 /* Does it matter what he is called? */
 bool omd_role_by_name(const struct omd *omd);
 
@@ -21,8 +23,8 @@ bool omd_role_by_name(const struct omd *omd);
 bool omd_role_allows(const struct omd_call *call, const char *op, const char *package,
 		     char why[OMD_TEXT_MAX]);
 
-/* Root and FULL_ADMIN see the secrets of a package's file. */
-bool omd_role_is_full(const struct omd_call *call);
+/* The caller as a reader; valid until the loop goes on. */
+struct redact_reader omd_role_reader(const struct omd_call *call);
 
 /* "user", "host", "role" and "may" of /v1/me. */
 json_t *omd_role_json(const struct omd_call *call);

@@ -49,7 +49,7 @@ static int events_look(struct omd *omd, void (*done)(void *arg, const struct omd
 					"package", argument(call, "package"),
 					"incident", argument(call, "incident"));
 
-	return omd_look(omd,
+	return omd_look(omd, call,
 			OMD_EVENTS | OMD_INCIDENTS | (call ? OMD_CMCLD : 0),
 			wanted, done, call);
 }
@@ -92,7 +92,7 @@ void omd_incidents(struct omd_call *call)
 
 	if (!time_take(call, "since", wanted) || !time_take(call, "until", wanted))
 		omd_reply_error(call, 400, EINVAL, NULL, "since and until are seconds since 1970");
-	else if (omd_look(call->omd, OMD_INCIDENTS, wanted, on_list, call))
+	else if (omd_look(call->omd, call, OMD_INCIDENTS, wanted, on_list, call))
 		omd_reply_error(call, 500, ENOMEM, NULL, "out of memory");
 }
 

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Server-sent events.  A stream that is behind gets the newest state and not what was in
- * between, so who reads slowly costs no memory, and the text of an event is shared by all.
+ * between, so who reads slowly costs no memory, and the text of an event is shared by all
+ * who may read the same.
  */
 #include "cmomd_client.h"
 #include "cmomd_page.h"
+#include "cmomd_role.h"
 #include "cmomd_watch.h"
 
 #include <stdio.h>
@@ -21,7 +23,7 @@ struct stream {
 	struct stream *next;
 	struct omd_streams *all;
 	struct MHD_Connection *connection;
-	const struct omd_client *client;	/* valid while @suspended */
+	const struct omd_client *client;	/* valid while @suspended, and in on_room() */
 	bool suspended;
 	bool alive;			/* owes a sign of life */
 	u64 told[LISTS];		/* versions */
@@ -35,6 +37,7 @@ struct stream {
  * @version: of each list, from a common count
  * @down: the count when cmcld went away; 0: it is there
  * @event: texts that were made since the last change, by the lists that are in them
+ * @data: what each of those texts was made of
  */
 struct omd_streams {
 	struct omd *omd;
@@ -46,6 +49,7 @@ struct omd_streams {
 	json_t *list[LISTS];
 	u64 down;
 	struct omd_shared *event[1 << LISTS];
+	json_t *data[1 << LISTS];
 };
 
 /* ---- texts ---- */
@@ -70,16 +74,28 @@ static struct omd_shared *event_make(const char *name, u64 id, json_t *data)
 	return shared;
 }
 
-static struct omd_shared *status_text(struct omd_streams *all, unsigned int mask)
+static void event_forget(struct omd_streams *all, unsigned int mask)
 {
-	json_t *data;
+	omd_shared_drop(all->event[mask]);
+	json_decref(all->data[mask]);
+	all->event[mask] = NULL;
+	all->data[mask] = NULL;
+}
 
-	if (!all->event[mask]) {
-		data = json_object();
-		for (int i = 0; i < LISTS; i++)
-			if (mask & 1U << i)
-				json_object_set(data, list_names[i], all->list[i]);
-		all->event[mask] = event_make("status", all->count, data);
+static struct omd_shared *status_text(const struct stream *stream, unsigned int mask)
+{
+	const struct redact_reader reader = omd_role_reader(stream->client->call);
+	struct omd_streams *all = stream->all;
+	json_auto_t *data = json_object();
+
+	for (int i = 0; i < LISTS; i++)
+		if (mask & 1U << i)
+			json_object_set(data, list_names[i], all->list[i]);
+	redact_replace(&reader, &data);
+	if (!all->event[mask] || !json_equal(data, all->data[mask])) {
+		event_forget(all, mask);
+		all->data[mask] = json_incref(data);
+		all->event[mask] = event_make("status", all->count, json_incref(data));
 	}
 	if (all->event[mask])
 		all->event[mask]->references++;
@@ -106,7 +122,7 @@ static struct omd_shared *next_text(struct stream *stream)
 		stream->told[i] = all->version[i];
 		mask |= 1U << i;
 	}
-	return mask ? status_text(all, mask) : NULL;
+	return mask ? status_text(stream, mask) : NULL;
 }
 
 /* ---- sending ---- */
@@ -180,10 +196,8 @@ static void on_news(void *arg, const json_t *lists)
 
 	omd_clients_review(all->omd);
 	all->count++;
-	for (int i = 0; i < 1 << LISTS; i++) {
-		omd_shared_drop(all->event[i]);
-		all->event[i] = NULL;
-	}
+	for (unsigned int mask = 0; mask < 1 << LISTS; mask++)
+		event_forget(all, mask);
 	if (!lists) {
 		if (all->down)
 			return;

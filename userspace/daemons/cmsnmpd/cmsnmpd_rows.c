@@ -3,6 +3,7 @@
 #include "cmsnmpd_image.h"
 
 #include <status/problem.h>
+#include <status/redact.h>
 
 /* Where the objects are below the root, and the tables below them. */
 #define OBJECTS		1
@@ -255,7 +256,9 @@ void snmpd_own_rows(struct snmpd_image *image, const struct snmpd_oid *root)
 {
 	const json_t *state = image->state, *entry;
 	json_auto_t *document = snmpd_document(state);
-	json_auto_t *problems = problem_list(document, json_object_get(state, "reports"));
+	json_auto_t *status = redact(NULL, document);
+	json_auto_t *reports = redact_reports(NULL, json_object_get(state, "reports"));
+	json_auto_t *problems = problem_list(status, reports);
 	const struct rows rows = { image, root, problems };
 	const struct snmpd_oid first = { 1, { 1 } };
 	size_t i;

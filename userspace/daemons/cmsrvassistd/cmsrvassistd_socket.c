@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The door to cmcld: one client, one message a packet. */
 #include "cmsrvassistd_socket.h"
-#include "cmsrvassistd_secret.h"
 #include "cmsrvassistd_address.h"
 #include "cmsrvassistd_again.h"
 #include "cmsrvassistd_amend.h"
@@ -24,6 +23,7 @@
 
 #include <base/base.h>
 #include <base/base_log.h>
+#include <base/base_utf8.h>
 #include <pkg/pkg_detach.h>
 
 #include <stdlib.h>
@@ -112,7 +112,7 @@ void assistd_step_send(struct assistd_package *package, const char *format, ...)
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
-	assistd_secrets_hide(&package->def, text, text, sizeof(text));
+	base_utf8_line(text);
 	base_str_print(package->down.doing, sizeof(package->down.doing), "%s", text);
 	message.package.name = package->def.name;
 	message.text = text;

@@ -56,9 +56,8 @@ static json_t *story_lines(const struct alert_teller *teller, const json_t *item
 	if (!story || base_json_is(story, "kind", "none") || (to && !base_json_is(story, "to", to)))
 		return NULL;
 	lines = json_array();
-	if (!json_object_get(item, "error"))
-		json_array_extend(lines, json_object_get(story, "errors"));
 	json_array_append_new(lines, json_string(base_json_text(story, "headline")));
+	json_array_extend(lines, json_object_get(story, "errors"));
 	json_array_extend(lines, json_object_get(story, "answer"));
 	json_array_extend(lines, observations);
 	if (!json_array_size(json_object_get(story, "errors")))
@@ -230,8 +229,6 @@ static const json_t *total_outage(const json_t *message)
 static json_t *text_of(const json_t *message)
 {
 	const json_t *total = total_outage(message);
-	const json_t *worst = json_array_get(json_object_get(message, "problems"), 0);
-	bool error_leads = json_object_get(worst, "error") && problem_has(worst, PROBLEM_OUTAGE);
 	const json_t *item;
 	char *text = NULL;
 	size_t at, size;
@@ -248,13 +245,10 @@ static json_t *text_of(const json_t *message)
 		line(out, "%s", base_json_text(total, "headline"));
 		fputc('\n', out);
 	}
-	if (error_leads)
-		write_list(out, message, "problems", "New problems", write_problem);
 	json_array_foreach(json_object_get(message, "takeovers"), at, item)
 		write_takeover(out, item);
 	write_list(out, message, "incidents", "What happened", write_incident);
-	if (!error_leads)
-		write_list(out, message, "problems", "New problems", write_problem);
+	write_list(out, message, "problems", "New problems", write_problem);
 	write_list(out, message, "still_down", "Still down", write_plain);
 	write_list(out, message, "resolved", "Resolved", write_plain);
 	if (base_json_int(message, "more"))

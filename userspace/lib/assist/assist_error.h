@@ -5,7 +5,6 @@
 
 #include <base/base.h>
 
-/* More than is sent, so that a secret is still whole when it is looked for. */
 #define ASSIST_ERROR_MAX	1024
 /* cmservice copies a line of an application's own log as this word, the path, ": " and the line. */
 #define ASSIST_ERROR_FROM	"from "

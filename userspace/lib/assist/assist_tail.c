@@ -60,7 +60,7 @@ u16 assist_tail_of(char *text, size_t size, const char *service, const char **li
 		if (event && started && (begins_step(event) ||
 					 (service && strstr(event, " what=service-exit "))))
 			break;
-		/* Older lines may come from a removed part, and have its passwords. */
+		/* Older lines may come from a removed part. */
 		if (event && strstr(event, " what=amend-end "))
 			break;
 		/* A service that fails at once may print before its start is recorded. */

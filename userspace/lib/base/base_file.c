@@ -9,7 +9,6 @@
 #include <stdlib.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
-#include <sys/xattr.h>
 #include <unistd.h>
 
 /* How long somebody may take to open the other end of a pipe. */
@@ -294,33 +293,14 @@ int base_spare_write(struct base_spare *file, const void *data, size_t size)
 
 /* ---- files that a user has named ---- */
 
-#define ACL_NAME	"system.posix_acl_access"
-
-/* Set the mode of @fd, which will replace @path. The owner may execute a script in any case. */
-static void access_limit(int fd, const char *path, mode_t mode)
-{
-	mode_t mask = umask(0777);
-	struct stat former;
-
-	umask(mask);
-	if (!stat(path, &former)) {
-		mode &= former.st_mode | S_IXUSR;
-		/* With an ACL or another group, the same bits would admit other users. */
-		if (getxattr(path, ACL_NAME, NULL, 0) > 0 || fchown(fd, (uid_t)-1, former.st_gid))
-			mode &= S_IRWXU;
-		fremovexattr(fd, ACL_NAME);
-	}
-	/* Where this fails, as on FAT, the file keeps the mode that it has. */
-	fchmod(fd, mode & ~mask);
-}
-
 int base_file_publish(const char *temporary, const char *path, mode_t mode, bool force)
 {
 	int fd = open(temporary, O_RDONLY | O_CLOEXEC | O_NOFOLLOW), err;
 
 	if (fd < 0)
 		return -errno;
-	access_limit(fd, path, mode);
+	/* Where this fails, as on FAT, the file keeps the mode that it has. */
+	fchmod(fd, mode);
 	err = fsync(fd) ? -errno : 0;
 	close(fd);
 	if (!err && (force ? rename(temporary, path) : link(temporary, path)))

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The output files of commands: security.rst, Modes of written files. */
+/* The output files of commands. */
 #ifndef TOCSIN_BASE_SAVE_H
 #define TOCSIN_BASE_SAVE_H
 
@@ -7,8 +7,8 @@
 
 /**
  * base_file_save - as base_file_write(), for a file that the user of a command has named
- * The file gets @mode less the umask, and nobody gains access that the former file denied.
- * A link, pipe or device is written to, as by a shell. Context: no other thread creates files.
+ * A link, pipe or device is written to, as by a shell.
+ * @mode: 0600, or 0700 for a script
  * @force: without it an existing file is -EEXIST
  */
 int base_file_save(const char *path, const void *data, size_t size, mode_t mode, bool force);

@@ -45,7 +45,7 @@ extern const char *const fence_state_names[FENCE_STATES];
  * struct fence_answer
  * @stop_ms: how long the device took to stop its machine in the last drill, or FENCE_DISPROVED;
  *	0: not measured
- * @text: why it has failed; one line without passwords or double quotes
+ * @text: why it has failed; one line without double quotes, which may quote the agent
  */
 struct fence_answer {
 	enum fence_state state;

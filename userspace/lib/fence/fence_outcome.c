@@ -2,9 +2,7 @@
 /* What the agents of ClusterLabs' fence-agents print and return. */
 #include "fence_order.h"
 
-#include <secret/secret.h>
-
-#include <stdlib.h>
+#include <string.h>
 
 /* The library of the agents also returns this for wrong arguments. */
 #define STATUS_OFF	2
@@ -23,28 +21,15 @@ static const char *reason_find(const char *output)
 	return end;
 }
 
-static void failure_set(const struct fence_order *order, int code, const char *output,
-			struct fence_answer *answer)
+static void failure_set(int code, const char *output, struct fence_answer *answer)
 {
-	struct secrets secrets = { 0 };
-	const char *reason;
-	char *shown;
+	const char *reason = reason_find(output);
 
-	for (size_t i = 0; i < order->param_count; i++) {
-		const char *param = order->param[i], *value = strchr(param, '=') + 1;
-
-		if (conf_secret_name(param, (size_t)(value - 1 - param)))
-			secrets_add(&secrets, value, strlen(value));
-	}
-	shown = secrets_hide(&secrets, output, strlen(output));
-	reason = reason_find(shown ?: "");
 	if (reason[strspn(reason, " \t\r\n")])
 		fence_answer_set(answer, FENCE_FAILED, "%.*s", (int)strcspn(reason, "\r\n"),
 				 reason);
 	else
 		fence_answer_set(answer, FENCE_FAILED, "the agent ended with status %d", code);
-	free(shown);
-	secrets_free(&secrets);
 }
 
 void fence_outcome(const struct fence_order *order, int code, const char *output,
@@ -58,7 +43,7 @@ void fence_outcome(const struct fence_order *order, int code, const char *output
 	if (asks && code == STATUS_OFF && (!*output || strstr(output, "Status: OFF")))
 		fence_answer_set(answer, FENCE_IS_OFF, "%s", "");
 	else if (code)
-		failure_set(order, code, output, answer);
+		failure_set(code, output, answer);
 	else
 		fence_answer_set(answer, state, "%s", "");
 }

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -26,15 +27,15 @@ bool spool_wants(const char *what)
 	return false;
 }
 
-static int append(int directory, int fd, const char *lines, size_t size)
+static int append(int directory, int fd, const char *lines, size_t size, bool sync)
 {
 	/* The first newline ends a line that a crash has cut off. */
 	const struct iovec parts[] = { { "\n", 1 }, { (char *)lines, size } };
 	off_t before = lseek(fd, 0, SEEK_END);
 
 	errno = ENOSPC;
-	if (writev(fd, parts, 2) != (ssize_t)size + 1 || fdatasync(fd) ||
-	    (!before && fsync(directory))) {
+	if (writev(fd, parts, 2) != (ssize_t)size + 1 ||
+	    (sync && (fdatasync(fd) || (!before && fsync(directory))))) {
 		int err = -errno;
 
 		return ftruncate(fd, before) ? -errno : err;
@@ -42,18 +43,26 @@ static int append(int directory, int fd, const char *lines, size_t size)
 	return 0;
 }
 
+static const char *older_name(const char *name, char older[NAME_MAX])
+{
+	snprintf(older, NAME_MAX, "%s" SPOOL_SUFFIX, name);
+	return older;
+}
+
 /* The file is not kept open, so that its file system can be made read-only. */
-int spool_append(const char *directory, const char *lines, size_t size)
+int spool_append(const char *directory, const char *name, const char *lines, size_t size,
+		 bool sync)
 {
 	int fd = -1, err, at = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	char older[NAME_MAX];
 	struct stat st;
 
 	if (at < 0)
 		return -errno;
-	if (fstatat(at, SPOOL_NAME, &st, 0) || st.st_size < SPOOL_BYTES ||
-	    !renameat(at, SPOOL_NAME, at, SPOOL_NAME SPOOL_SUFFIX))
-		fd = openat(at, SPOOL_NAME, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
-	err = fd < 0 ? -errno : append(at, fd, lines, size);
+	if (fstatat(at, name, &st, 0) || st.st_size < SPOOL_BYTES ||
+	    !renameat(at, name, at, older_name(name, older)))
+		fd = openat(at, name, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+	err = fd < 0 ? -errno : append(at, fd, lines, size, sync);
 	if (fd >= 0)
 		close(fd);
 	close(at);
@@ -69,17 +78,18 @@ static size_t file_read(int fd, char *text)
 	return size < 0 ? 0 : (size_t)size;
 }
 
-char *spool_read(const char *directory)
+char *spool_read(const char *directory, const char *name)
 {
 	char *text = calloc(1, 2 * FILE_MAX + 1);
 	int newer, at = text ? open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+	char older[NAME_MAX];
 	size_t size;
 
 	if (at < 0)
 		return text;
 	/* In this order a file that is renamed meanwhile is read twice, and not missed. */
-	newer = openat(at, SPOOL_NAME, O_RDONLY | O_CLOEXEC);
-	size = file_read(openat(at, SPOOL_NAME SPOOL_SUFFIX, O_RDONLY | O_CLOEXEC), text);
+	newer = openat(at, name, O_RDONLY | O_CLOEXEC);
+	size = file_read(openat(at, older_name(name, older), O_RDONLY | O_CLOEXEC), text);
 	size += file_read(newer, text + size);
 	close(at);
 	/* A crash may leave zeros in a file. */

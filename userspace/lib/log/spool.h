@@ -5,6 +5,8 @@
  * outlasts a reset. A line is
  *
  *	<wall clock, us> <boot> tocsin-event: ...;
+ *
+ * A second spool has the events with quotations, as plain lines; see event_redact.h.
  */
 #ifndef TOCSIN_SPOOL_H
 #define TOCSIN_SPOOL_H
@@ -12,16 +14,22 @@
 #include "core_env.h"
 
 #define SPOOL_NAME	"events"
+#define SPOOL_QUOTES	"quotes"
 /* A file of that size gets the suffix, and replaces the one before it. */
 #define SPOOL_BYTES	(1024 * 1024)
 #define SPOOL_SUFFIX	".old"
 
 bool spool_wants(const char *what);
 
-/* Appends whole lines, up to SPOOL_BYTES; blocks. Return: 0, or -errno with none of them added. */
-int spool_append(const char *directory, const char *lines, size_t size);
+/**
+ * spool_append - add whole lines, up to SPOOL_BYTES, to a file that only its owner can read
+ * @sync: wait until they are on the disk
+ * Return: 0, or -errno with none of them added.
+ */
+int spool_append(const char *directory, const char *name, const char *lines, size_t size,
+		 bool sync);
 
 /* Return: the text of both files, which the caller frees; NULL without memory. */
-char *spool_read(const char *directory);
+char *spool_read(const char *directory, const char *name);
 
 #endif

@@ -15,10 +15,11 @@ enum feature {
 	FEATURE_ROLL		= 1 << 5,	/* answers the roll call before a reset */
 	FEATURE_RESTART		= 1 << 6,	/* restarts a package where it runs */
 	FEATURE_STANDBY		= 1 << 7,	/* standby; halts and bars are saved on disk */
+	FEATURE_REDACT		= 1 << 8,	/* shows output only to administrators */
 };
 
 #define FEATURES_OWN	(FEATURE_MAINTENANCE | FEATURE_KEPT | FEATURE_DEVICES | FEATURE_MOVE | \
-			 FEATURE_ROLL | FEATURE_RESTART | FEATURE_STANDBY)
+			 FEATURE_ROLL | FEATURE_RESTART | FEATURE_STANDBY | FEATURE_REDACT)
 
 /* The release of a cmcld whose hello has @software and @features. Return: "" if it is not known. */
 const char *net_feature_release(const char *software, unsigned int features);

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "history.h"
 
-void history_secrets_hide(json_t *origin, const struct conf *conf)
+#include <conf/conf_redact.h>
+
+void history_redact(json_t *origin)
 {
 	json_t *lines = json_object_get(origin, "changes"), *line;
 	size_t at;
 
 	json_array_foreach(lines, at, line) {
 		const char *text = json_string_value(line) ?: "";
-		size_t shown = conf_secret_change_shown(conf, text);
+		size_t shown = conf_redact_change(text);
 
 		if (text[shown])
 			json_array_set_new(lines, at, json_sprintf("%.*s" CONF_HIDDEN_TEXT,

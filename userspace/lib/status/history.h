@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The lines of the configuration's history, without secrets. */
-#ifndef HISTORY_H
-#define HISTORY_H
+/* The lines of the configuration's history, which everybody may read. */
+#ifndef TOCSIN_HISTORY_H
+#define TOCSIN_HISTORY_H
 
-#include <base/jsontext.h>
-#include <conf/conf_secret.h>
+#include <base/base_json.h>
 
-/* Hides secrets in the "changes" of @origin. @conf: see conf_secret_change_shown() */
-void history_secrets_hide(json_t *origin, const struct conf *conf);
+/* Cuts the values off the "changes" of an @origin that an earlier release has written. */
+void history_redact(json_t *origin);
 
 #endif

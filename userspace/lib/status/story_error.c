@@ -3,6 +3,7 @@
 #include "status_names.h"
 
 #include <assist/assist_error.h>
+#include <log/event_redact.h>
 #include <pkg/pkg.h>
 
 #define ERRORS_MAX	2
@@ -56,7 +57,8 @@ static void say_error(struct story_case *c, const char *text)
 		  c->package, status_names(nodes, names), text);
 }
 
-void story_errors(struct story_case *c)
+/* @hidden: those that this reader may not see, or that their node no longer has */
+static size_t errors_say(struct story_case *c, bool hidden)
 {
 	const char *told[ERRORS_MAX];
 	size_t count = 0;
@@ -65,7 +67,7 @@ void story_errors(struct story_case *c)
 		const char *text = story_field(&c->events->event[i], "text");
 		size_t at = 0;
 
-		if (!is_error(c, &c->events->event[i]))
+		if (!is_error(c, &c->events->event[i]) || event_is_stand_in(text) != hidden)
 			continue;
 		while (at < count && !assist_error_same(text, told[at]))
 			at++;
@@ -74,6 +76,13 @@ void story_errors(struct story_case *c)
 		told[count++] = text;
 		say_error(c, text);
 	}
+	return count;
+}
+
+void story_errors(struct story_case *c)
+{
+	if (!errors_say(c, false))
+		errors_say(c, true);
 }
 
 bool story_error_is_in(const json_t *story, const char *text)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include <log/event_redact.h>
 #include <pkg/pkg.h>
 
 /* The members log the same event within that time. */
@@ -48,7 +49,7 @@ static void output_say(struct story_case *c, const struct story_event *event)
 	base_str_print(head, sizeof(head), "The %s", story_field(event, "phase"));
 	if (story_has(event, "phase", "left"))
 		story_say_on(c, "seen", "Seen", peer, " after a failed stop: %s.", text);
-	else if (!story_has(event, "phase", "error"))
+	else if (!story_has(event, "phase", "error") && !event_is_stand_in(text))
 		story_say_on(c, "printed", head, peer, " printed: %s", without_time(text));
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include <base/base_json.h>
+#include <log/event_redact.h>
 #include <pkg/pkg.h>
 
 /* The clocks of two nodes may differ by so much. */
@@ -56,6 +57,8 @@ const char *story_reason(const struct story_case *c, const struct story_record *
 {
 	const char *why = record->reason == PKG_WHY_DEPENDENCY ? failure_below(c) : NULL;
 
+	if (why && event_is_stand_in(why))
+		return "its replica has failed";
 	return why ?: *record->text ? record->text : "the reason is not recorded";
 }
 

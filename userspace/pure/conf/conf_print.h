@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_PRINT_H
 #define TOCSIN_CONF_PRINT_H
 
-#include "conf_secret.h"
+#include "conf.h"
 
 /**
  * conf_print_cluster, conf_print_package, conf_print_tapes - write a file that reads back the same
@@ -15,7 +15,7 @@ int conf_print_package(const struct conf *conf, const struct conf_package *packa
 		       char *buf, size_t size);
 int conf_print_tapes(const struct conf *conf, char *buf, size_t size);
 
-/* As conf_print_cluster() and conf_print_package(), but a value ends where its first secret is. */
+/* As conf_print_cluster() and conf_print_package(), but only with what everybody may see. */
 int conf_print_cluster_hidden(const struct conf *conf, char *buf, size_t size);
 int conf_print_package_hidden(const struct conf *conf, const struct conf_package *package,
 			      char *buf, size_t size);
@@ -33,7 +33,8 @@ int conf_print_error(const struct conf_report *report, const struct conf_error *
  * struct conf_change - one difference between two configurations
  * @where: "NODE_NAME n1, NETWORK_INTERFACE eth1" or "package web"; "" for the
  *	cluster
- * @old, @new: as in a file, "(hidden)" if either has a secret; NULL where there is none
+ * @old, @new: as in a file; NULL where there is none
+ * @old_shown, @new_shown: the same for everybody, with "(hidden)" for a value that is not
  * @offline: may be applied only while the cluster is down
  * @moved: the line now stands before one that it followed
  * @package: its name, or NULL; @at_start: a run of it keeps the former value
@@ -43,6 +44,8 @@ struct conf_change {
 	const char *keyword;
 	const char *old;
 	const char *new;
+	const char *old_shown;
+	const char *new_shown;
 	bool offline;
 	bool moved;
 	bool at_start;

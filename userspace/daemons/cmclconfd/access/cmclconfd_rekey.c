@@ -126,7 +126,7 @@ static void run(struct ipc_job *job)
 	for (u16 i = 0; i < conf->cluster.node_count; i++)
 		clconfd_call_init(&rekey->call[i], conf, &conf->cluster.node[i]);
 	steps_run(rekey);
-	clconfd_role_log(job->request, "change-key", job->error, job->text);
+	clconfd_role_log(job->request, "change-key", job->error);
 	for (u16 i = 0; i < conf->cluster.node_count; i++)
 		clconfd_call_clear(&rekey->call[i]);
 	base_key_wipe(rekey->key, sizeof(rekey->key));

@@ -5,6 +5,7 @@
 
 #include <pwd.h>
 #include <stdlib.h>
+#include <status/redact.h>
 
 #define PASSWD_BYTES	(64 * 1024)
 
@@ -68,16 +69,20 @@ static json_t *who_asks(const struct ipc_request *request, const char *self)
 	return json_pack("{s:s, s:s}", "user", name, "host", self);
 }
 
+static struct role_user user_of(const struct conf *conf, const json_t *as)
+{
+	struct role_user user = { base_json_text(as, "user"), base_json_text(as, "host"), false };
+
+	user.root = conf && role_is_root(conf, user.name, user.host);
+	return user;
+}
+
 static bool allows(const struct conf *conf, const json_t *as, const char *op, const json_t *args,
 		   char why[CLCONFD_TEXT_MAX])
 {
-	struct role_user user = {
-		.name = json_string_value(json_object_get(as, "user")),
-		.host = json_string_value(json_object_get(as, "host")),
-	};
+	const struct role_user user = user_of(conf, as);
 	const char *asked = op_of(op, &args);
 
-	user.root = role_is_root(conf, user.name, user.host);
 	return role_allows(conf, &user, asked,
 			   json_string_value(json_object_get(args, "package")), why);
 }
@@ -99,6 +104,32 @@ json_t *clconfd_role_args(const struct ipc_request *request, const struct conf *
 	return own;
 }
 
+bool clconfd_role_is_root(const struct ipc_request *request)
+{
+	return ipc_request_peer(request)->role >= IPC_ROLE_FULL_ADMIN && !ipc_request_as(request);
+}
+
+void clconfd_role_redact(struct ipc_job *job, const struct conf *conf)
+{
+	json_auto_t *as = NULL;
+
+	if (clconfd_role_is_root(job->request))
+		return;
+	as = who_asks(job->request, clconfd_of(job)->options.node);
+	redact_replace(&(struct redact_reader){ conf, user_of(conf, as) }, &job->result);
+}
+
+json_t *clconfd_role_outgoing(void *daemon, const char *op, const json_t *args, json_t *reply)
+{
+	json_t *result = json_object_get(reply, "result");
+
+	if (!result || base_json_flag(args, "quotes") ||
+	    !json_object_set_new(reply, "result", redact(NULL, result)))
+		return reply;
+	json_decref(reply);
+	return NULL;
+}
+
 bool clconfd_role_person(const struct ipc_request *request, char *name, size_t size)
 {
 	const struct ipc_peer *peer = ipc_request_peer(request);
@@ -111,8 +142,7 @@ bool clconfd_role_person(const struct ipc_request *request, char *name, size_t s
 	return uid;
 }
 
-void clconfd_role_log(const struct ipc_request *request, const char *what, int error,
-		      const char *text)
+void clconfd_role_log(const struct ipc_request *request, const char *what, int error)
 {
 	const struct ipc_peer *peer = ipc_request_peer(request);
 	char name[64] = "root", login_name[64] = "";
@@ -129,7 +159,7 @@ void clconfd_role_log(const struct ipc_request *request, const char *what, int e
 		 "Asked for by %s%s%s%s, process %d: %s: %s%s%s", name,
 		 *login_name ? " (logged in as " : "", login_name, *login_name ? ")" : "",
 		 (int)peer->pid, what, error ? "not done" : "done", error ? ": " : "",
-		 error ? text : "");
+		 error ? strerror(abs(error)) : "");
 }
 
 void clconfd_role_nodes(struct ipc_request *request, json_t *args, void *arg)

@@ -7,7 +7,6 @@
 #include "cmclconfd_advice.h"
 #include "cmclconfd_alert.h"
 #include "cmclconfd_mailer.h"
-#include "cmclconfd_secret.h"
 #include "cmclconfd_store.h"
 
 #include <fcntl.h>
@@ -199,13 +198,6 @@ static void run_deliver(struct ipc_job *job)
 	if (!base_json_is(job->args, "channel", ALERT_MAIL) &&
 	    !*base_json_text(job->args, "command")) {
 		ipc_job_fail(job, ENOENT, "its configuration has no ALERT_COMMAND");
-		free(conf);
-		return;
-	}
-	/* An earlier release may have made the message, here or on the sender's node. */
-	if (json_object_set_new(job->args, "message", clconfd_secrets_hide(
-		    clconfd_of(job), json_incref(json_object_get(job->args, "message"))))) {
-		ipc_job_fail(job, ENOMEM, "out of memory");
 		free(conf);
 		return;
 	}

@@ -2,11 +2,11 @@
 /* The alerts' thread: it looks at the cluster and, on the sender, makes the messages. */
 #include "cmclconfd_sender.h"
 #include "cmclconfd_record.h"
-#include "cmclconfd_secret.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_watch.h"
 
 #include <stdlib.h>
+#include <status/redact.h>
 #include <status/reports.h>
 #include <status/status_conf.h>
 #include <status/story.h>
@@ -121,6 +121,7 @@ static bool look(struct clconfd_sender *sender, u64 *pause_ns)
 	}
 	if (!reports_same_view(status, sender->status))
 		sender->elect_ns = sender->reports_ns = 0;
+	redact_replace(NULL, &status);
 	replace(&sender->status, status);
 	if (reports_is_member(status)) {
 		replace(&sender->nodes, names_of(status, false));
@@ -146,7 +147,7 @@ static json_t *events_fetch(const struct clconfd_sender *sender)
 	json_object_foreach(answers, node, answer)
 		if (!json_object_set_new(answer, "name", json_string(node)))
 			json_array_append(nodes, answer);
-	return clconfd_secrets_hide(sender->daemon, nodes);
+	return nodes;
 }
 
 struct evidence {
@@ -158,8 +159,7 @@ static json_t *story_of(const void *arg, const char *package, const char *incide
 {
 	const struct evidence *evidence = arg;
 	const struct clconfd *daemon = evidence->sender->daemon;
-	json_auto_t *found = clconfd_secrets_hide(daemon,
-						  clconfd_record_case(daemon, package, incident));
+	json_auto_t *found = clconfd_record_case(daemon, package, incident);
 
 	return story_ask(&(struct story_question){
 		.nodes = evidence->events, .package = package, .incident = incident, .found = found,

@@ -107,6 +107,9 @@ static void settle(struct clconfd_sender *sender, const struct clconfd_flight *f
 	base_str_print(error, sizeof(error), "%s: %s", call->node, call->text);
 	again_s = alert_outbox_settle(sender->book, flight->id, flight->channel,
 				      call->error ? error : NULL, time(NULL));
+	/* The journal does not get what ALERT_COMMAND has printed. */
+	if (strcmp(flight->channel, ALERT_MAIL))
+		base_str_print(error, sizeof(error), "%s: cmalert --test shows why", call->node);
 	if (!call->error)
 		base_log(BASE_LOG_INFO, "Alert sent by %s on %s: %s", flight->channel, call->node,
 			 flight->subject);

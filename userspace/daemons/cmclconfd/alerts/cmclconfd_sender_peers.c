@@ -3,6 +3,7 @@
 #include "cmclconfd_sender.h"
 
 #include <stdlib.h>
+#include <status/redact.h>
 #include <status/reports.h>
 
 #define CONNECT_NS	(1200 * BASE_NS_PER_MS)
@@ -39,7 +40,8 @@ json_t *clconfd_sender_ask(const struct clconfd_sender *sender, const json_t *no
 	clconfd_call_run_all(sender->daemon, calls, count);
 	for (unsigned int i = 0; i < count; i++) {
 		if (!calls[i].error || calls[i].error == -EOPNOTSUPP)
-			json_object_set(answers, calls[i].node, calls[i].result ?: json_null());
+			json_object_set_new(answers, calls[i].node,
+					    redact(NULL, calls[i].result) ?: json_null());
 		clconfd_call_clear(&calls[i]);
 	}
 	free(calls);
@@ -66,7 +68,7 @@ static json_t *report_fetch(const void *arg, const json_t *question)
 
 	question_read(sender, &call, question);
 	clconfd_call_run(sender->daemon, &call);
-	answer = json_incref(call.result);
+	answer = redact(NULL, call.result);
 	clconfd_call_clear(&call);
 	/* The packages are judged by this node's own status. */
 	if (base_json_is(question, "daemon", "cmcld"))

@@ -48,8 +48,7 @@ json_t *clconfd_archive_get(const struct clconfd *daemon, u64 cluster_id, u64 ge
 	    head.cluster_id == cluster_id && head.generation == generation)
 		origin = json_loadb(text, (size_t)(end - text), 0, NULL);
 	good = !json_object_set_new(origin, "generation", json_integer((json_int_t)generation));
-	/* Earlier releases have recognized fewer secrets. */
-	history_secrets_hide(origin, NULL);
+	history_redact(origin);
 	if (good && bytes)
 		*bytes = ipc_bytes(end + 1, (size_t)(text + size - end - 1));
 	free(text);

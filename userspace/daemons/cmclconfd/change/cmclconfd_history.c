@@ -273,7 +273,7 @@ static void changes_log(unsigned long long generation, const json_t *told)
 	const json_t *line;
 	size_t i;
 
-	history_secrets_hide(origin, NULL);
+	history_redact(origin);
 	json_array_foreach(json_object_get(origin, "changes"), i, line)
 		base_log(BASE_LOG_NOTICE, "configuration generation %llu, by %s on %s: %s%s",
 			 generation, base_json_text(origin, "user"), base_json_text(origin, "node"),

@@ -2,7 +2,6 @@
 #include "cmclconfd_drill.h"
 #include "cmclconfd_events.h"
 #include "cmclconfd_record.h"
-#include "cmclconfd_secret.h"
 #include "cmclconfd_store.h"
 
 #include <conf/conf_print.h>
@@ -59,8 +58,7 @@ static void run_drill(struct ipc_job *job)
 	const struct clconfd *daemon = clconfd_of(job);
 	const char *package = base_json_text(job->args, "package");
 	json_t *mark = json_object_get(job->args, "mark");
-	json_t *given = json_object_get(job->args, "drills");
-	json_auto_t *drills = clconfd_secrets_hide(daemon, json_incref(given));
+	json_t *drills = json_object_get(job->args, "drills");
 	struct conf *conf = *package ? clconfd_store_conf(daemon) : NULL;
 	json_t *record = clconfd_record_lock(daemon), *last;
 	char digest[CLCONFD_SHA256_HEX + 1];

@@ -2,6 +2,7 @@
 #include "cmclconfd_events.h"
 #include "cmclconfd_level.h"
 #include "cmclconfd_peer.h"
+#include "cmclconfd_quotes.h"
 #include "cmclconfd_role.h"
 #include "cmclconfd_store.h"
 
@@ -32,17 +33,12 @@ static bool may_ask(struct ipc_request *request, const struct clconfd *daemon,
 	return true;
 }
 
-static bool is_root(const struct ipc_request *request)
-{
-	return ipc_request_peer(request)->role >= IPC_ROLE_FULL_ADMIN && !ipc_request_as(request);
-}
-
 static bool role_check(struct ipc_job *job, const struct conf *conf, const char *op)
 {
 	char why[CLCONFD_TEXT_MAX];
 	json_t *args;
 
-	if (!conf || is_root(job->request))
+	if (!conf || clconfd_role_is_root(job->request))
 		return true;
 	args = clconfd_role_args(job->request, conf, clconfd_of(job)->options.node, op, job->args,
 				 why);
@@ -59,23 +55,29 @@ bool clconfd_events_may_look(struct ipc_job *job, const struct conf *conf)
 
 /* ---- this node ---- */
 
+static void events_read(struct ipc_job *job)
+{
+	const struct clconfd *daemon = clconfd_of(job);
+	const struct clconfd_options *options = &daemon->options;
+	int err = clconfd_journal_read(options->journal, job->args, &job->result);
+
+	if (err) {
+		ipc_job_fail(job, err, "the journal of %s: %s", options->node, strerror(-err));
+		return;
+	}
+	clconfd_quotes_restore(daemon, json_object_get(job->result, "events"));
+	json_object_update_new(job->result, json_pack("{s:s,s:o}", "node", options->node, "levels",
+						      clconfd_level_json(daemon)));
+}
+
 static void run_events(struct ipc_job *job)
 {
-	const struct clconfd_options *options = &clconfd_of(job)->options;
 	struct conf *conf = clconfd_store_conf(clconfd_of(job));
-	bool may = clconfd_events_may_look(job, conf);
-	int err;
 
+	if (clconfd_events_may_look(job, conf))
+		events_read(job);
+	clconfd_role_redact(job, conf);
 	free(conf);
-	if (!may)
-		return;
-	err = clconfd_journal_read(options->journal, job->args, &job->result);
-	if (err)
-		ipc_job_fail(job, err, "the journal of %s: %s", options->node, strerror(-err));
-	else
-		json_object_update_new(job->result, json_pack(
-			"{s:s,s:o}", "node", options->node, "levels",
-			clconfd_level_json(clconfd_of(job))));
 }
 
 void clconfd_events(struct ipc_request *request, json_t *args, void *arg)
@@ -138,8 +140,7 @@ static void ask_all(struct ipc_job *job, const struct conf *conf, const char *op
 		calls[count].op = op;
 		calls[count].args = args_for(job->args, node->name,
 					     conf->cluster.node_count);
-		if (!is_root(job->request))
-			json_object_set_new(calls[count].args, "hide", json_true());
+		json_object_set_new(calls[count].args, "quotes", json_true());
 		calls[count].open_timeout_ns = OPEN_TIMEOUT_NS;
 		calls[count++].timeout_ns = NODE_TIMEOUT_NS;
 	}
@@ -150,6 +151,7 @@ static void ask_all(struct ipc_job *job, const struct conf *conf, const char *op
 		clconfd_call_clear(&calls[i]);
 	}
 	job->result = json_pack("{s:o}", "nodes", answers);
+	clconfd_role_redact(job, conf);
 	free(calls);
 }
 

@@ -2,7 +2,6 @@
 #include "cmclconfd_output.h"
 #include "cmclconfd_events.h"
 #include "cmclconfd_replaced.h"
-#include "cmclconfd_secret.h"
 #include "cmclconfd_store.h"
 
 #include <fcntl.h>
@@ -17,7 +16,6 @@
 #include <assist/assist_service.h>
 #include <base/child.h>
 #include <conf/conf_item.h>
-#include <secret/secret.h>
 #include <status/output.h>
 
 /* How much of the end of a log is read. */
@@ -41,33 +39,6 @@ struct reading {
 	bool follows, cut;
 	u64 inode, offset;
 };
-
-/* ---- secrets ---- */
-
-/* Every line for the page, and for a user other than root, passes here. */
-static void lines_hide(const struct clconfd *daemon, const struct conf *conf, json_t *lines)
-{
-	struct secrets secrets = { 0 };
-	json_t *line;
-	size_t i;
-
-	clconfd_secrets_add_former(daemon, &secrets);
-	secrets_add_conf(&secrets, conf);
-	json_array_foreach(lines, i, line) {
-		const char *text = base_json_text(line, "text");
-
-		secrets_learn(&secrets, text, strlen(text));
-	}
-	json_array_foreach(lines, i, line) {
-		const char *text = base_json_text(line, "text");
-		char *shown = secrets_hide(&secrets, text, strlen(text));
-
-		if (json_object_set_new(line, "text", json_string(shown)))
-			json_object_del(line, "text");
-		free(shown);
-	}
-	secrets_free(&secrets);
-}
 
 /* ---- the journal ---- */
 
@@ -261,8 +232,6 @@ static void answer(struct ipc_job *job, struct reading *reading)
 		return;
 	}
 	json_array_extend(lines, json_object_get(reading->journal, "events"));
-	if (base_json_flag(job->args, "hide"))
-		lines_hide(clconfd_of(job), reading->conf, lines);
 	job->result = json_pack("{s:O,s:b,s:o}", "events", lines, "cut", reading->cut, "cursor",
 				json_sprintf("%" PRIu64 " %" PRIu64 " %s", reading->inode,
 					     reading->offset,

@@ -61,8 +61,8 @@ static void journal_note(const struct clconfd *daemon, json_t *record, const cha
 
 static json_t *load(const struct clconfd *daemon)
 {
-	char *text = NULL, *kept = spool_read(shared.state);
-	char *fresh = spool_read(daemon->options.run);
+	char *text = NULL, *kept = spool_read(shared.state, SPOOL_NAME);
+	char *fresh = spool_read(daemon->options.run, SPOOL_NAME);
 	ssize_t size = base_file_read(shared.path, FILE_MAX, &text);
 	json_t *record = size < 0 ? NULL : json_loadb(text, (size_t)size, 0, NULL);
 
@@ -94,7 +94,7 @@ json_t *clconfd_record_lock(const struct clconfd *daemon)
 	pthread_mutex_lock(&shared.lock);
 	if (!shared.record)
 		shared.record = load(daemon);
-	text = stamp != shared.spool_stamp ? spool_read(daemon->options.run) : NULL;
+	text = stamp != shared.spool_stamp ? spool_read(daemon->options.run, SPOOL_NAME) : NULL;
 	if (text) {
 		incident_spool_note(shared.record, text);
 		shared.spool_stamp = stamp;

@@ -11,6 +11,7 @@
 #include <base/base_space.h>
 #include <ipc/ipc.h>
 #include <log/event.h>
+#include <status/redact.h>
 
 #include "cmcld_frozen.h"
 #include "cmcld_gate.h"
@@ -24,7 +25,6 @@
 #include "cmcld_readers.h"
 #include "cmcld_realtime.h"
 #include "cmcld_reload.h"
-#include "cmcld_secret.h"
 #include "cmcld_space.h"
 #include "cmcld_stop.h"
 #include "cmcld_watch.h"
@@ -57,7 +57,6 @@ struct cmcld_server {
 	struct cmcld_frozen *frozen;
 	struct cmcld_watches *watches;
 	struct cmcld_readers readers;
-	struct cmcld_secrets known;
 	struct cmcld_keepalive *keepalive;
 	sd_event_source *tick;		/* on while there are jobs */
 	u64 opened_ns;
@@ -130,9 +129,9 @@ static json_t *view_json(const struct core_view *view)
 	return json_pack("{s:I,s:o}", "epoch", (json_int_t)view->epoch, "members", ids);
 }
 
-static void handle_ping(struct ipc_request *request, json_t *args, void *arg)
+static void handle_ping(struct cmcld_server *server, struct ipc_request *request,
+			json_t *args, const struct redact_reader *who)
 {
-	struct cmcld_server *server = arg;
 	const struct cmcld_snapshot *snapshot = cmcld_snapshot_get(server->config.publisher);
 	json_t *result = json_pack("{s:s,s:o,s:o}", "message", "cmcld is alive",
 				   "present", present_json(snapshot),
@@ -142,9 +141,9 @@ static void handle_ping(struct ipc_request *request, json_t *args, void *arg)
 	ipc_reply_result(request, result);
 }
 
-static void handle_status(struct ipc_request *request, json_t *args, void *arg)
+static void handle_status(struct cmcld_server *server, struct ipc_request *request,
+			  json_t *args, const struct redact_reader *who)
 {
-	struct cmcld_server *server = arg;
 	const struct cmcld_paths *paths = cmcld_paths_read(server->paths);
 	const struct cmcld_snapshot *snapshot;
 	json_t *status = NULL;
@@ -157,6 +156,7 @@ static void handle_status(struct ipc_request *request, json_t *args, void *arg)
 		cmcld_space_report(server->space, status);
 		cmcld_mtu_report(server->mtu, status);
 		cmcld_frozen_report(server->frozen, status);
+		redact_replace(who, &status);
 		ipc_reply_result(request, status);
 	} else {
 		ipc_reply_error(request, EAGAIN, "cmcld is starting; try again");
@@ -187,9 +187,9 @@ static json_t *members_json(const struct cmcld_snapshot *snapshot)
 	return names;
 }
 
-static void handle_holds(struct ipc_request *request, json_t *args, void *arg)
+static void handle_holds(struct cmcld_server *server, struct ipc_request *request,
+			 json_t *args, const struct redact_reader *who)
 {
-	struct cmcld_server *server = arg;
 	const struct cmcld_snapshot *snapshot = cmcld_snapshot_get(server->config.publisher);
 	json_t *holds = snapshot ? json_pack("{s:o,s:o,s:o}", "holds", cmcld_json_holds(snapshot),
 					     "behind", behind_json(snapshot),
@@ -202,18 +202,17 @@ static void handle_holds(struct ipc_request *request, json_t *args, void *arg)
 		ipc_reply_error(request, EAGAIN, "cmcld is starting; try again");
 }
 
-static void handle_watch(struct ipc_request *request, json_t *args, void *arg)
+static void handle_watch(struct cmcld_server *server, struct ipc_request *request,
+			 json_t *args, const struct redact_reader *who)
 {
-	struct cmcld_server *server = arg;
-
-	cmcld_watches_add(server->watches, request,
+	cmcld_watches_add(server->watches, request, who->user.root,
 			  cmcld_snapshot_get(server->config.publisher));
 	cmcld_snapshot_put(server->config.publisher);
 }
 
-static void handle_attributes(struct ipc_request *request, json_t *args, void *arg)
+static void handle_attributes(struct cmcld_server *server, struct ipc_request *request,
+			      json_t *args, const struct redact_reader *who)
 {
-	struct cmcld_server *server = arg;
 	const struct cmcld_reader reader = {
 		request, args, cmcld_snapshot_due(server->config.publisher),
 	};
@@ -223,23 +222,27 @@ static void handle_attributes(struct ipc_request *request, json_t *args, void *a
 }
 
 /* What snapshots answer; all else is a job (cmcld_ops.c). */
-static const struct ipc_op views[] = {
-	{ "ping", IPC_ROLE_MONITOR, handle_ping },
-	{ "status", IPC_ROLE_MONITOR, handle_status },
-	{ "holds", IPC_ROLE_MONITOR, handle_holds },
-	{ "watch", IPC_ROLE_MONITOR, handle_watch },
-	{ "attributes", IPC_ROLE_MONITOR, handle_attributes },
+static const struct view {
+	const char *name;
+	void (*handler)(struct cmcld_server *server, struct ipc_request *request, json_t *args,
+			const struct redact_reader *who);
+} views[] = {
+	{ "ping", handle_ping },
+	{ "status", handle_status },
+	{ "holds", handle_holds },
+	{ "watch", handle_watch },
+	{ "attributes", handle_attributes },
 	{ },
 };
 
-static void serve_view(struct cmcld_server *server, const struct ipc_op *view,
+static void serve_view(struct cmcld_server *server, const struct view *view,
 		       struct ipc_request *request, json_t *args, const struct cmcld_who *who)
 {
-	const struct role_user user = cmcld_who_user(who);
+	const struct redact_reader reader = { server->config.config->conf, cmcld_who_user(who) };
 	char why[ROLE_WHY_MAX];
 
-	if (role_allows(server->config.config->conf, &user, view->name, NULL, why))
-		view->handler(request, args, server);
+	if (role_allows(reader.conf, &reader.user, view->name, NULL, why))
+		view->handler(server, request, args, &reader);
 	else
 		ipc_reply_error(request, EACCES, "%s", why);
 }
@@ -249,7 +252,7 @@ static void serve(void *arg, struct ipc_request *request, json_t *args,
 {
 	const char *op = ipc_request_op(request);
 	struct cmcld_server *server = arg;
-	const struct ipc_op *view = views;
+	const struct view *view = views;
 
 	while (view->name && strcmp(view->name, op))
 		view++;
@@ -270,11 +273,11 @@ static void handle_any(struct ipc_request *request, json_t *args, void *arg)
 static void ops_fill(struct cmcld_server *server)
 {
 	const struct cmcld_job_op *job;
-	const struct ipc_op *view;
+	const struct view *view;
 	size_t count = 0;
 
 	for (view = views; view->name; view++)
-		server->ops[count++] = (struct ipc_op){ view->name, view->role, handle_any };
+		server->ops[count++] = (struct ipc_op){ view->name, IPC_ROLE_MONITOR, handle_any };
 	server->ops[count++] = (struct ipc_op){ "preview", IPC_ROLE_MONITOR, handle_any };
 	for (job = cmcld_ops; job->name; job++) {
 		core_assert(count < OPS_MAX);
@@ -429,13 +432,6 @@ static int gate_open(struct cmcld_server *server)
 	return cmcld_gate_create(&config, &server->gate);
 }
 
-static json_t *on_outgoing(void *arg, const char *op, const json_t *args, json_t *reply)
-{
-	struct cmcld_server *server = arg;
-
-	return cmcld_secrets_outgoing(&server->known, server->config.config->conf, op, reply);
-}
-
 static int ipc_open(struct cmcld_server *server)
 {
 	const struct ipc_server_config config = {
@@ -447,7 +443,6 @@ static int ipc_open(struct cmcld_server *server)
 		.user_request_max = IPC_USER_REQUEST_MAX,
 		.idle_ns = IDLE_NS,
 		.ops = server->ops,
-		.outgoing = on_outgoing,
 		.arg = server,
 	};
 
@@ -546,7 +541,6 @@ void cmcld_server_close(struct cmcld_server *server)
 	cmcld_mtu_destroy(server->mtu);
 	cmcld_space_destroy(server->space);
 	cmcld_watches_destroy(server->watches);
-	secrets_free(&server->known.secrets);
 	cmcld_keepalive_stop(server->keepalive);
 	sd_event_source_unref(server->tick);
 	sd_event_unref(server->event);

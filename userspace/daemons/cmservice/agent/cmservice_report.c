@@ -9,7 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <log/event.h>
+#include <log/event_redact.h>
 
 #define FILE_MAX	65536
 /* So many changes of the problem are logged at once, and after them one in each period. */
@@ -27,16 +27,19 @@ static char logged[REPORT_PROBLEM_SIZE];
 void replica_event(const struct service *service, const char *what, const char *why)
 {
 	struct event_fields fields = { 0 };
-	char text[EVENT_TEXT_MAX];
+	char whole[EVENT_TEXT_MAX], text[EVENT_TEXT_MAX];
 	struct event_line line;
 	struct timespec now;
 
-	base_str_print(text, sizeof(text), EVENT_PREFIX "t=%" PRIu64 " node=%s what=%s package=%s "
-		       "run=%s primary=%s why=\"%s\"", base_clock_machine_ns(),
+	if (!service->promotable)
+		return;
+	base_str_print(whole, sizeof(whole), EVENT_PREFIX "t=%" PRIu64 " node=%s what=%s "
+		       "package=%s run=%s primary=%s why=\"%s\"", base_clock_machine_ns(),
 		       getenv("SG_NODE") ?: "-", what, service_package(),
 		       getenv("SG_RUN_ID") ?: "0",
 		       base_json_text_or(replica_view.table, "primary", "-"), why);
-	if (!service->promotable || event_line_parse(&line, text, strlen(text)))
+	event_redact_and_keep(ASSIST_LOG_DIR, whole, text);
+	if (event_line_parse(&line, text, strlen(text)))
 		return;
 	clock_gettime(CLOCK_REALTIME, &now);
 	event_fields_add(&fields, "MESSAGE=%s", text);

@@ -183,7 +183,7 @@ static void file_quote(const struct log_file *file, void *arg)
 	size = base_utf8_clean(text, size);
 	text[size] = '\0';
 	rest = last_lines(text, size);
-	/* A torn line may begin with the rest of a secret, which would not be recognized. */
+	/* A torn line is left out. */
 	if (torn && rest == text)
 		strsep(&rest, "\n");
 	while ((line = strsep(&rest, "\n")))

@@ -6,13 +6,13 @@
  */
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd.h"
-#include "cmsrvassistd_secret.h"
 
 #include <assist/assist_service.h>
 #include <base/base.h>
 #include <base/base_log.h>
 #include <base/base_pause.h>
-#include <log/event.h>
+#include <base/base_utf8.h>
+#include <log/event_redact.h>
 
 #include <fcntl.h>
 #include <inttypes.h>
@@ -112,9 +112,16 @@ void assistd_journal_hold(void)
 
 void assistd_journal_flush(void)
 {
-	for (unsigned int i = 0; i < held_count; i++)
-		if (!journal_write(held[i]))
-			base_log(BASE_LOG_INFO, "%s", held[i]);
+	char shown[EVENT_TEXT_MAX];
+
+	for (unsigned int i = 0; i < held_count; i++) {
+		if (getenv("JOURNAL_STREAM"))
+			event_redact_and_keep(ASSIST_LOG_DIR, held[i], shown);
+		else
+			event_redact(held[i], shown);
+		if (!journal_write(shown))
+			base_log(BASE_LOG_INFO, "%s", shown);
+	}
 	held_count = 0;
 	holding = false;
 	linger_timer = sd_event_source_disable_unref(linger_timer);
@@ -152,18 +159,13 @@ static void time_write(int fd, const struct assistd_package *package, u64 real_n
 		dprintf(fd, "%s\n", date);
 }
 
-/* A value in quotes is the last of its line, and may quote a program. */
-static void quoted_hide(const struct assistd_package *package, char *more, size_t size)
+/* A value in quotes is the last of its line. This closes one that was cut. */
+static void quote_close(char *more, size_t size)
 {
-	char *text = strchr(more, '"'), *end;
+	size_t length = base_utf8_whole(more, strnlen(more, size - 2));
 
-	if (!text || text + 2 >= more + size)
-		return;
-	end = strrchr(++text, '"');
-	if (end && !end[1])
-		*end = '\0';
-	assistd_secrets_hide(&package->def, text, text, size - 1 - (size_t)(text - more));
-	memcpy(text + strlen(text), "\"", sizeof("\""));
+	if (strchr(more, '"') && more[length - 1] != '"')
+		memcpy(more + length, "\"", sizeof("\""));
 }
 
 void assistd_record(const struct assistd_package *package, const char *what,
@@ -177,7 +179,8 @@ void assistd_record(const struct assistd_package *package, const char *what,
 	va_start(args, format);
 	vsnprintf(more, sizeof(more), format, args);
 	va_end(args);
-	quoted_hide(package, more, sizeof(more));
+	base_utf8_line(more);
+	quote_close(more, sizeof(more));
 	base_str_print(line, sizeof(line), "tocsin-event: t=%" PRIu64 " raw=%" PRIu64
 		       " real=%" PRIu64 " node=%s package=%s run=%u what=%s%s%s\n",
 		       clock_ns(CLOCK_BOOTTIME), base_clock_machine_ns(), real_ns,

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_error.h"
 #include "cmsrvassistd_output.h"
-#include "cmsrvassistd_secret.h"
 
 #include <assist/assist_error.h>
 
@@ -33,13 +32,8 @@ static void log_search(const struct assistd_package *package, const char *servic
 	static char text[TAIL_BYTES + 1];
 	size_t size = assistd_output_read(package, text, sizeof(text),
 					  scope == ASSIST_ERROR_RUN ? 0 : time(NULL) - FRESH_S);
-	struct secrets secrets = { 0 };
 
-	secrets_learn(&secrets, text, size);
-	assistd_secrets_add(&secrets, &package->def);
 	assist_error_find(text, size, service, scope, error);
-	secrets_hide_into(&secrets, error, error, ASSIST_ERROR_MAX);
-	secrets_free(&secrets);
 }
 
 void assistd_error_of_step(const struct assistd_package *package, const char *service)

@@ -134,7 +134,8 @@ static void job_fail(struct assistd_job *job, enum pkg_outcome outcome)
 			assistd_record(batch->package, "storage-left", "text=\"%s\"", job->said);
 	}
 	base_log(BASE_LOG_ERROR, "package %s: %s", batch->package->def.name, job->said[0] ?
-		 job->said : "a process for its storage cannot be started, or was killed");
+		 "a step of its storage has failed; its log says why" :
+		 "a process for its storage cannot be started, or was killed");
 }
 
 static enum pkg_outcome outcome_of(struct assistd_batch *batch, int code)

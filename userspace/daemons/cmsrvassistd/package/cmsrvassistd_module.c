@@ -42,7 +42,11 @@ static const struct assistd_module *const modules[] = {
 
 static void fault_set(struct assistd_package *package, const char *word, const char *why)
 {
-	base_str_print(package->fault, sizeof(package->fault), "%.60s: %s", word, why);
+	/* Everybody reads the fault, so it lacks the value of a detail. */
+	size_t length = *word == '.' ? strcspn(word, "=") : strlen(word);
+
+	base_str_print(package->fault, sizeof(package->fault), "%.*s: %s",
+		       length < 60 ? (int)length : 60, word, why);
 	base_log(BASE_LOG_ERROR, "package %s: %s", package->def.name, package->fault);
 }
 

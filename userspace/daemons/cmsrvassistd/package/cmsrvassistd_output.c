@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_output.h"
-#include "cmsrvassistd_secret.h"
 #include "cmsrvassistd_socket.h"
 
 #include <assist/assist_error.h>
@@ -22,7 +21,8 @@ void assistd_output_send(const struct assistd_package *package, unsigned int kin
 		.package.name = package->def.name, .text = text,
 	};
 
-	assistd_secrets_hide(&package->def, line, text, sizeof(text));
+	base_str_print(text, sizeof(text), "%s", line);
+	base_utf8_line(text);
 	if ((*text || kind == ASSIST_OUTPUT_ERROR || kind == ASSIST_OUTPUT_PROBE) &&
 	    package->assistd->takes & ASSIST_TAKES_OUTPUT)
 		assistd_send(package->assistd, &message);
@@ -33,7 +33,7 @@ size_t assistd_output_read(const struct assistd_package *package, char *text, si
 {
 	int fd = open(package->def.log_file, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
 	off_t most = (off_t)room - 1;
-	size_t size, torn = 0;
+	size_t size;
 	ssize_t got = 0;
 	struct stat st;
 
@@ -46,10 +46,6 @@ size_t assistd_output_read(const struct assistd_package *package, char *text, si
 		return 0;
 	size = base_utf8_clean(text, (size_t)got);
 	text[size] = '\0';
-	/* The first word may be the rest of a secret, which would not be recognized. */
-	if (st.st_size > most)
-		torn = strcspn(text, " \n");
-	memset(text, ' ', torn);
 	return size;
 }
 
@@ -58,19 +54,15 @@ static u16 tail_read(const struct assistd_package *package,
 		     char line[ASSIST_TAIL_LINES][ASSIST_OUTPUT_MAX])
 {
 	const char *printed[ASSIST_TAIL_LINES];
-	struct secrets secrets = { 0 };
 	char text[TAIL_BYTES + 1];
 	size_t size = assistd_output_read(package, text, sizeof(text), 0);
 	u16 count;
 
 	if (!size)
 		return 0;
-	secrets_learn(&secrets, text, size);
-	assistd_secrets_add(&secrets, &package->def);
 	count = assist_tail(text, size, printed);
 	for (u16 i = 0; i < count; i++)
-		secrets_hide_into(&secrets, printed[i], line[i], ASSIST_OUTPUT_MAX);
-	secrets_free(&secrets);
+		base_str_print(line[i], ASSIST_OUTPUT_MAX, "%s", printed[i]);
 	return count;
 }
 

@@ -276,7 +276,6 @@ static void check_package(struct check *check)
 	for (u8 i = 0; i < package->monitored_count; i++)
 		check_monitored(check, &package->monitored[i]);
 	conf_check_storage(check->conf, package, check->report);
-	conf_relation_marks(check->conf, package, check->report);
 }
 
 static void check_counts(struct check *check)

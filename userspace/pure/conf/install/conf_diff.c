@@ -5,8 +5,8 @@
  * Whatever is unpaired, has another value or stands in another order is reported.
  */
 #include <conf/conf_print.h>
+#include <conf/conf_redact.h>
 #include <conf/keyword/conf_store.h>
-#include <conf/text/conf_secret_record.h>
 
 #define WHERE_MAX	256
 #define KEYWORD_MAX	128
@@ -32,7 +32,6 @@ struct record {
 struct file {
 	u16 count;
 	u16 open[DEPTH_MAX + 2];	/* the block for records of each depth */
-	struct conf_marks marks;
 	struct record record[RECORDS_MAX];
 };
 
@@ -72,7 +71,6 @@ static void file_start(struct file *file)
 	memset(file->open, 0, sizeof(file->open));
 	memset(&file->record[0], 0, sizeof(file->record[0]));
 	file->count = 1;
-	file->marks.count = 0;
 }
 
 static bool same_bytes(const char *a, size_t a_length, const char *b, size_t b_length)
@@ -159,11 +157,13 @@ static const char *say_value(const struct record *record, bool hidden, char text
 	return text;
 }
 
-/* The change that adds a mark, or removes it, does not show the value either. */
-static bool is_secret(const struct diff *diff, const struct record *record)
+/* A command is shown only if it has no arguments. */
+static bool is_secret(const struct record *record)
 {
-	return record && (conf_secret_first(record->keyword, &record->value, &diff->old.marks) ||
-			  conf_secret_first(record->keyword, &record->value, &diff->new.marks));
+	if (!record || !(record->keyword->flags & CONF_SECRET))
+		return false;
+	return is_named(record->keyword) || record->value.length >
+	       conf_redact_value(record->keyword, record->value.text, record->value.length);
 }
 
 /* These are what conf_outline_make() covers. */
@@ -193,14 +193,16 @@ static void report(struct diff *diff, const struct record *old, const struct rec
 		   bool moved)
 {
 	char where[WHERE_MAX], name[KEYWORD_MAX], old_text[VALUE_MAX], new_text[VALUE_MAX];
+	char old_shown[VALUE_MAX], new_shown[VALUE_MAX];
 	struct conf_out out = conf_out_start(where, sizeof(where));
 	const struct record *record = old ? old : new;
-	bool hidden = is_secret(diff, old) || is_secret(diff, new);
 	struct conf_change change = {
 		.where = where,
 		.keyword = record->keyword->name,
-		.old = say_value(old, hidden, old_text),
-		.new = say_value(new, hidden, new_text),
+		.old = say_value(old, false, old_text),
+		.new = say_value(new, false, new_text),
+		.old_shown = say_value(old, is_secret(old), old_shown),
+		.new_shown = say_value(new, is_secret(new), new_shown),
 		.offline = record->keyword->flags & CONF_OFFLINE,
 		.moved = moved,
 		.at_start = waits_for_start(record->keyword),
@@ -262,7 +264,6 @@ static void load_package(struct file *file, const struct conf *conf, const char 
 	const struct conf_package *package = conf_package_by_name(conf, name);
 
 	file_start(file);
-	conf_marks_get(&file->marks, conf, package);
 	if (package)
 		conf_walk_package(conf, package, collect, file);
 }

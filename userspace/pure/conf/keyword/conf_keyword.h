@@ -74,7 +74,7 @@ enum conf_kind {
 #define CONF_ITEM	0x80		/* for cmsrvassistd alone: a struct conf_item */
 #define CONF_SCRIPT	0x100		/* the path of a script with start, stop and validate */
 #define CONF_AT_ONCE	0x200		/* an item of cmcld that is no part of a run */
-#define CONF_SECRET	0x400		/* its whole value is hidden: see conf_secret.h */
+#define CONF_SECRET	0x400		/* its value is not for everybody: see conf_redact.h */
 
 /**
  * struct conf_keyword

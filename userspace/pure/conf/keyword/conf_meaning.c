@@ -540,10 +540,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"A variable that the package's scripts and services get in their environment, "
 		"as PEV_NAME in upper case. A package has up to " N(CONF_PEVS_MAX) "." },
 	[CONF_TAG_SECRET] = {
-		"The name of a pev_ variable, an ocf_param or a module's attribute whose value is "
-		"secret, or a keyword such as service_cmd. The value is hidden in the status, in "
-		"events, alerts and bug reports. A name such as pev_db_password needs no such "
-		"line." },
+		"Has no effect. Only root and the package's administrators see the values of "
+		"variables and parameters, and the arguments of commands." },
 
 	/* ---- the tape file ---- */
 	[CONF_TAG_TAPE_DRIVE] = {

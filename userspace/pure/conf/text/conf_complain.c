@@ -2,7 +2,6 @@
 /* What is said about a line of a file: what was found, what is allowed, what to do. */
 #include "conf_parser.h"
 #include <conf/base/conf_typed.h>
-#include <conf/conf_secret.h>
 #include <conf/conf_storage_kind.h>
 
 static const char *const scope_openers[CONF_SCOPES] = {
@@ -37,53 +36,24 @@ struct conf_error conf_complain_start(const struct conf_parser *parser,
 {
 	struct conf_error error = conf_error_start(severity, parser->line.keyword_place);
 	struct conf_out out = conf_out_start(error.what, sizeof(error.what));
-	const char *keyword = parser->line.keyword;
-	size_t length = parser->line.keyword_length, name_length = 0;
 
-	while (name_length < length && keyword[name_length] != '=')
-		name_length++;
-	/* A line such as password=WORD has lost its keyword. */
-	if (name_length + 1 < length && conf_secret_name(keyword, name_length)) {
-		conf_out_bytes(&out, keyword, name_length + 1);
-		conf_out_text(&out, CONF_HIDDEN_TEXT);
-	} else if (length) {
-		conf_out_bytes(&out, keyword, length);
-	} else {
+	if (parser->line.keyword_length)
+		conf_out_bytes(&out, parser->line.keyword, parser->line.keyword_length);
+	else
 		conf_out_text(&out, "line");
-	}
 	return error;
-}
-
-/* Return: the length of the name if the line sets an agent's secret parameter, or else 0. */
-static size_t secret_name_length(const struct conf_parser *parser)
-{
-	const struct conf_keyword *keyword = conf_keyword_find(parser->type, parser->line.keyword,
-							       parser->line.keyword_length);
-	size_t length = strcspn(parser->line.text, "=: \t");
-
-	return keyword && conf_keyword_is_parameter(keyword) && parser->line.text[length] &&
-	       conf_secret_name(parser->line.text, length) ? length : 0;
 }
 
 static struct conf_error value_error(const struct conf_parser *parser,
 				     enum conf_severity severity)
 {
 	struct conf_error error = conf_complain_start(parser, severity);
-	size_t name_length = secret_name_length(parser);
 
 	error.place = parser->line.value_place;
-	if (name_length) {
-		struct conf_out found = conf_out_start(error.found, sizeof(error.found));
-
-		/* The character after the name is often the mistake. */
-		conf_out_text(&found, "\"");
-		conf_out_bytes(&found, parser->line.text, name_length + 1);
-		conf_out_text(&found, CONF_HIDDEN_TEXT "\"");
-	} else if (parser->line.length || parser->line.quoted) {
+	if (parser->line.length || parser->line.quoted)
 		CONF_SAY(error.found, "\"", parser->line.text, "\"");
-	} else {
+	else
 		CONF_SAY(error.found, "nothing");
-	}
 	return error;
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "conf_secret_record.h"
 #include <conf/conf_print.h>
+#include <conf/conf_redact.h>
 #include <conf/keyword/conf_store.h>
 
 #define VALUE_COLUMN 32
@@ -8,8 +8,20 @@
 struct printer {
 	struct conf_out out;
 	int depth;		/* of the line before */
-	const struct conf_marks *marks;	/* NULL: nothing is hidden */
+	bool redacted;
 };
+
+static void print_redacted(const struct conf_keyword *keyword, const struct conf_value *value,
+			   struct conf_out *out)
+{
+	size_t shown = conf_redact_value(keyword, value->text, value->length);
+
+	conf_out_bytes(out, value->text, shown);
+	if (shown == value->length)
+		return;
+	conf_out_text(out, value->text[shown] == ' ' && shown ? " " : "");
+	conf_out_text(out, CONF_HIDDEN_TEXT);
+}
 
 static int print_line(void *arg, const struct conf_keyword *keyword,
 		      const struct conf_value *value)
@@ -18,8 +30,6 @@ static int print_line(void *arg, const struct conf_keyword *keyword,
 	struct conf_out *out = &printer->out;
 	int depth = conf_store_depth(keyword);
 	struct conf_value attribute;
-	const char *secret = printer->marks ? conf_secret_first(keyword, value, printer->marks) :
-			     NULL;
 	size_t line;
 
 	if (keyword->tag == CONF_TAG_ATTRIBUTE) {
@@ -44,12 +54,10 @@ static int print_line(void *arg, const struct conf_keyword *keyword,
 	do {
 		conf_out_text(out, " ");
 	} while (out->used - line < VALUE_COLUMN && !out->cut);
-	if (secret) {
-		conf_out_bytes(out, value->text, (size_t)(secret - value->text));
-		conf_out_text(out, CONF_HIDDEN_TEXT);
-	} else {
+	if (printer->redacted && keyword->flags & CONF_SECRET)
+		print_redacted(keyword, value, out);
+	else
 		conf_value_print(keyword, value, out);
-	}
 	conf_out_text(out, "\n");
 	return 0;
 }
@@ -73,8 +81,7 @@ int conf_print_package(const struct conf *conf, const struct conf_package *packa
 
 int conf_print_cluster_hidden(const struct conf *conf, char *buf, size_t size)
 {
-	const struct conf_marks none = { 0 };
-	struct printer printer = { .out = conf_out_start(buf, size), .marks = &none };
+	struct printer printer = { .out = conf_out_start(buf, size), .redacted = true };
 
 	conf_walk_text(conf, NULL, print_line, &printer);
 	return printer.out.cut ? -ENOSPC : (int)printer.out.used;
@@ -83,10 +90,8 @@ int conf_print_cluster_hidden(const struct conf *conf, char *buf, size_t size)
 int conf_print_package_hidden(const struct conf *conf, const struct conf_package *package,
 			      char *buf, size_t size)
 {
-	struct conf_marks marks;
-	struct printer printer = { .out = conf_out_start(buf, size), .marks = &marks };
+	struct printer printer = { .out = conf_out_start(buf, size), .redacted = true };
 
-	conf_marks_get(&marks, conf, package);
 	conf_walk_text(conf, package, print_line, &printer);
 	return printer.out.cut ? -ENOSPC : (int)printer.out.used;
 }

@@ -117,6 +117,14 @@ static void on_cancel(void *arg)
 }
 
 /* What ends it is operating.rst, How a stop ends. */
+/* The answers about a failed migration and an online change quote the package. */
+static const char *for_journal(const struct cmcld_job *job, int code, const char *text)
+{
+	if (code == EREMOTEIO)
+		return "a migration has failed; cmwhy says why";
+	return !code && !strcmp(job->op, "amendpkg") ? "done" : text;
+}
+
 static void could_not_leave(int code, const char *text)
 {
 	if (code == ESHUTDOWN)
@@ -182,7 +190,7 @@ static void answer(struct cmcld_jobs *jobs, const struct cmcld_job *origin, int 
 	else if (code && !strcmp(origin->op, "reload"))
 		cmcld_log(LOG_WARNING, "The installed configuration is not in use yet: %s", text);
 	else if (code)
-		could_not_leave(code, text);
+		could_not_leave(code, for_journal(origin, code, text));
 }
 
 void cmcld_job_end(struct cmcld_job *job, int code, const char *text)
@@ -191,9 +199,10 @@ void cmcld_job_end(struct cmcld_job *job, int code, const char *text)
 
 	job->id = 0;
 	if (*gone.what && (gone.request || gone.origin_peer))
-		cmcld_who_log(&gone.who, gone.op, gone.what, code, text);
+		cmcld_who_log(&gone.who, gone.op, gone.what, code, for_journal(&gone, code, text));
 	else if (code && !gone.preview && (gone.request || gone.origin_peer))
-		cmcld_log(LOG_WARNING, "Request \"%s\" failed: %s", gone.op, text);
+		cmcld_log(LOG_WARNING, "Request \"%s\" failed: %s", gone.op,
+			  for_journal(&gone, code, text));
 	answer(gone.jobs, &gone, code, text);
 	json_decref(gone.values);
 }

@@ -61,16 +61,28 @@ static bool is_plain(const struct cmcld_gate *gate, const struct ipc_request *re
 	       role_of(conf, &user, NULL) >= role_needed(ipc_request_op(request));
 }
 
+/* The status has more for administrators, but a name service that hangs must not hold it up. */
+static u64 patience_ns(const struct cmcld_gate *gate, const struct ipc_request *request,
+		       const struct cmcld_who *who)
+{
+	if (!is_plain(gate, request, who))
+		return gate->config.patience_ns;
+	return role_by_name(gate->config.config->conf) &&
+	       !strcmp(ipc_request_op(request), "status") ? LOOK_NS : 0;
+}
+
 /* Return: false: his name is still being looked up. */
 static bool ask_as_user(struct cmcld_gate *gate, struct ipc_request *request, json_t *args,
-			bool last)
+			u64 waited_ns)
 {
 	uid_t uid = ipc_request_peer(request)->uid;
 	struct cmcld_who who = { };
+	u64 most_ns;
 
 	self_name(gate, &who);
-	if (!is_plain(gate, request, &who) && gate->users &&
-	    !cmcld_users_name(gate->users, uid, who.name) && !last)
+	most_ns = patience_ns(gate, request, &who);
+	if (most_ns && gate->users && !cmcld_users_name(gate->users, uid, who.name) &&
+	    waited_ns <= most_ns)
 		return false;
 	/* Another one of that name must not be taken for root at other nodes. */
 	if (!*who.name || !strcmp(who.name, "root"))
@@ -96,12 +108,10 @@ static void look(struct cmcld_gate *gate)
 
 	memcpy(waiting, gate->waiting, sizeof(waiting));
 	gate->count = 0;
-	for (i = 0; i < count; i++) {
-		bool last = now_ns - waiting[i].since_ns > gate->config.patience_ns;
-
-		if (!ask_as_user(gate, waiting[i].request, waiting[i].args, last))
+	for (i = 0; i < count; i++)
+		if (!ask_as_user(gate, waiting[i].request, waiting[i].args,
+				 now_ns - waiting[i].since_ns))
 			gate->waiting[gate->count++] = waiting[i];
-	}
 	timer_set(gate);
 }
 
@@ -145,7 +155,7 @@ void cmcld_gate_ask(struct cmcld_gate *gate, struct ipc_request *request, json_t
 		return;
 	}
 	users_need(gate);
-	if (ask_as_user(gate, request, args, gate->count == WAITING_MAX))
+	if (ask_as_user(gate, request, args, gate->count == WAITING_MAX ? UINT64_MAX : 0))
 		return;
 	gate->waiting[gate->count++] = (struct waiting){ request, args, base_clock_ns() };
 	timer_set(gate);

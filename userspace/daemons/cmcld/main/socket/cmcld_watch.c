@@ -3,6 +3,8 @@
 
 #include <stdlib.h>
 
+#include <status/redact.h>
+
 #include "cmcld_json.h"
 
 #define PARTS	3
@@ -18,6 +20,7 @@ struct part {
 struct watcher {
 	struct cmcld_watches *watches;
 	struct ipc_request *request;	/* NULL: free */
+	bool root;
 	u64 told[PARTS];		/* versions */
 };
 
@@ -97,6 +100,8 @@ static void tell(struct cmcld_watches *watches, struct watcher *watcher)
 		watcher->told[i] = part->version;
 		json_object_set(news, part->name, part->value);
 	}
+	if (!watcher->root)
+		redact_replace(NULL, &news);
 	if (json_object_size(news))
 		ipc_reply_progress(watcher->request, news);
 	else
@@ -115,7 +120,7 @@ void cmcld_watches_look(struct cmcld_watches *watches, const struct cmcld_snapsh
 			tell(watches, &watches->watcher[i]);
 }
 
-void cmcld_watches_add(struct cmcld_watches *watches, struct ipc_request *request,
+void cmcld_watches_add(struct cmcld_watches *watches, struct ipc_request *request, bool root,
 		       const struct cmcld_snapshot *snapshot)
 {
 	struct watcher *watcher = watches->watcher;
@@ -126,7 +131,7 @@ void cmcld_watches_add(struct cmcld_watches *watches, struct ipc_request *reques
 	}
 	while (watcher->request)
 		watcher++;
-	*watcher = (struct watcher){ .watches = watches, .request = request };
+	*watcher = (struct watcher){ .watches = watches, .request = request, .root = root };
 	watches->count++;
 	ipc_request_on_cancel(request, on_gone, watcher);
 	if (!snapshot)

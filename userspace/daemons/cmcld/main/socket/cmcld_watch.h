@@ -16,8 +16,11 @@ struct cmcld_watches;
 struct cmcld_watches *cmcld_watches_create(unsigned int max);
 void cmcld_watches_destroy(struct cmcld_watches *watches);
 
-/* Takes the request until its caller goes away. @snapshot: NULL: there is none yet */
-void cmcld_watches_add(struct cmcld_watches *watches, struct ipc_request *request,
+/*
+ * Takes the request until its caller goes away.
+ * @root: the caller gets what packages have printed; @snapshot: NULL: there is none yet
+ */
+void cmcld_watches_add(struct cmcld_watches *watches, struct ipc_request *request, bool root,
 		       const struct cmcld_snapshot *snapshot);
 
 /* There is a newer snapshot: tell who watches. */

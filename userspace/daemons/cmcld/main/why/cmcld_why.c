@@ -544,11 +544,12 @@ int cmcld_why_code(enum pkg_result result)
 		return EBUSY;
 	case PKG_E_CANCELLED:
 		return ECANCELED;
+	case PKG_E_NOT_MIGRATED:
+		return EREMOTEIO;
 	case PKG_E_HALT_FAILED:
 	case PKG_E_RUN_FAILED:
 	case PKG_E_STAYS_DOWN:
 	case PKG_E_NOT_MOVED:
-	case PKG_E_NOT_MIGRATED:
 	case PKG_E_NOT_RESTARTED:
 	case PKG_RESULTS:
 		break;

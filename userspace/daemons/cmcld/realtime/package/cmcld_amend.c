@@ -60,8 +60,8 @@ static void finish(struct cmcld *cmcld, enum pkg_amended how, const char *why)
 	if (how == PKG_AMENDED_DONE)
 		cmcld_log(LOG_NOTICE, "Package %s runs with its new definition", amend->package);
 	else
-		cmcld_log(LOG_WARNING, "The online change of package %s has failed: %s",
-			  amend->package, why);
+		cmcld_log(LOG_WARNING, "The online change of package %s has failed",
+			  amend->package);
 	if (run_lasts(cmcld, package) && pkg_amend_end(cmcld_pkg_library(cmcld), package, how))
 		cmcld_runs_retract(cmcld, package);
 	cmcld_publish_mark(cmcld);

@@ -4,10 +4,13 @@
 #include <assist/assist_error.h>
 #include <assist/assist_tail.h>
 #include <bytes/bytes.h>
+#include <log/event_redact.h>
+#include <net/feature.h>
 
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_migrate.h"
+#include "cmcld_nodes.h"
 #include "cmcld_publish.h"
 #include "cmcld_why_recovery.h"
 
@@ -71,22 +74,38 @@ void cmcld_output_message(struct cmcld *cmcld, u16 from, const void *data, size_
 	kept[0] = line;
 }
 
+/* A release up to 0.6 would show the line to everybody, so it gets a stand-in. */
+static void line_send(struct cmcld *cmcld, u16 to, struct line line)
+{
+	char text[EVENT_STAND_IN_MAX];
+	u8 data[sizeof(line)];
+	struct bytes b = bytes_writer(data, sizeof(data), BYTES_LITTLE);
+
+	if (*line.text && line.kind != ASSIST_OUTPUT_LEFT &&
+	    !cmcld_nodes_has(cmcld, to, FEATURE_REDACT)) {
+		memset(line.text, 0, sizeof(line.text));
+		base_str_print(line.text, sizeof(line.text), "%s",
+			       event_stand_in(line.package, text));
+	}
+	code_line(&b, &line);
+	if (to == cmcld->self)
+		cmcld_output_message(cmcld, to, data, b.at);
+	else
+		cmcld_session_send(cmcld->session, to, NET_SESSION_OUTPUT, data, b.at);
+}
+
 void cmcld_output_news(void *arg, const struct assist_message *news)
 {
 	struct line line = { .kind = (u8)news->head.number, .run = news->head.run };
 	struct cmcld *cmcld = arg;
 	const struct core_view *view = cmcld_member_view(cmcld);
-	u8 data[sizeof(line)];
-	struct bytes b = bytes_writer(data, sizeof(data), BYTES_LITTLE);
 
 	base_str_print(line.package, sizeof(line.package), "%s", news->package.name);
 	base_str_print(line.text, sizeof(line.text), "%s", news->text ?: "");
-	code_line(&b, &line);
-	cmcld_output_message(cmcld, cmcld->self, data, b.at);
+	line_send(cmcld, cmcld->self, line);
 	for (u16 i = 0; view && i < view->count; i++)
 		if (view->member[i].id != cmcld->self)
-			cmcld_session_send(cmcld->session, view->member[i].id, NET_SESSION_OUTPUT,
-					   data, b.at);
+			line_send(cmcld, view->member[i].id, line);
 }
 
 const char *cmcld_output_line(enum assist_output kind, const char *package, u16 node, u32 run)

@@ -49,7 +49,7 @@ static void off_fail(struct cmcld *cmcld, struct cmcld_target *target)
 	bool waits = target->tie || cmcld->conf->cluster.fencing.policy == CONF_FENCE_REQUIRED;
 
 	if (!target->failed) {
-		cmcld_log(LOG_ERR, "Node %s could not be switched off: %s. %s", node, target->why,
+		cmcld_log(LOG_ERR, "Node %s could not be switched off; cmwhy says why. %s", node,
 			  waits ? "Its packages are not taken over until it is off." :
 			  "The takeover relies on its lease.");
 		cmcld_event("fence-failed", "peer=%s took_ns=%" PRIu64 " waits=%d why=\"%s\"", node,
@@ -208,7 +208,7 @@ static void on_answer(struct cmcld *cmcld, struct cmcld_target *target,
 	}
 	base_str_print(why, sizeof(why), "%s could not switch it on again: %s", agent,
 		       answer->text);
-	cmcld_log(LOG_ERR, "Node %s stays off: %s", node, why);
+	cmcld_log(LOG_ERR, "Node %s stays off: %s could not switch it on again", node, agent);
 	left_off_set(cmcld, target, why);
 }
 

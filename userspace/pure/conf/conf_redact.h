@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Which part of a setting everybody may see. The keyword's flag CONF_SECRET decides alone. */
+#ifndef TOCSIN_CONF_REDACT_H
+#define TOCSIN_CONF_REDACT_H
+
+#include "conf.h"
+
+/* Stands for the rest. */
+#define CONF_HIDDEN_TEXT "(hidden)"
+
+struct conf_keyword;
+
+/**
+ * conf_redact_value - how many bytes of a value may be shown
+ * That is the NAME= of a parameter, and the program of a command if its path is absolute.
+ */
+size_t conf_redact_value(const struct conf_keyword *keyword, const char *text, size_t length);
+
+/* The same for a line of the history. Releases up to 0.6 have stored values there. */
+size_t conf_redact_change(const char *line);
+
+#endif
