@@ -71,8 +71,9 @@ static void attributes(void **state)
 	most(138, TWO "drbd_resource r@\n");
 	most(24, TWO REPLICAS("tocsin:postgresql"));
 	most(18, REPLICAS("tocsin:postgresql"));
-	most(46, TWO REPLICAS("heartbeat:redis"));
-	most(34, REPLICAS("heartbeat:redis"));
+	most(37, TWO REPLICAS("heartbeat:redis"));
+	most(46, TWO REPLICAS("heartbeat:Stateful"));
+	most(34, REPLICAS("heartbeat:Stateful"));
 }
 
 static void installed_excess_loads_and_may_shrink(void **state)

@@ -22,11 +22,16 @@ static const struct service_hooks hooks[CONF_HOOKS_COUNT] = {
 		.validate = service_guest_validate,
 	},
 	[CONF_HOOKS_MARIADB] = {
+		.exec = service_mariadb_exec,
 		.publish = service_mariadb_publish,
 		.position = service_mariadb_position,
+		.helper = "mariadb.sh",
 	},
 	[CONF_HOOKS_NFSSERVER] = {
 		.validate = service_nfsserver_validate,
+	},
+	[CONF_HOOKS_REDIS] = {
+		.helper = "redis.sh",
 	},
 	[CONF_HOOKS_SOURCE_ADDRESS] = {
 		.exec = service_srcaddr_exec,

@@ -6,7 +6,7 @@
 #include "cmservice.h"
 
 /**
- * struct service_hooks - each function may be NULL
+ * struct service_hooks - each member may be NULL
  * @exec: runs an action in the place of service_child_exec(); promote does not use it
  * @validate: prints further findings with service_finding()
  * @result: returns the corrected exit @code of an action other than the periodic monitor
@@ -14,6 +14,8 @@
  * @publish: makes the agent publish the replication position of this node; required by @position
  * @position: returns the position that @node has published, or 0. With this hook, cmservice elects
  *	the primary (cmservice_election.h).
+ * @helper: a script in OCF_ROOT/lib/tocsin that asks the server for its position. With this hook,
+ *	cmservice keeps the scores (cmservice_current.h).
  */
 struct service_hooks {
 	service_runner *exec;
@@ -22,6 +24,7 @@ struct service_hooks {
 	bool (*remains)(struct service *service);
 	void (*publish)(const struct service *service);
 	u64 (*position)(const struct service *service, u64 node);
+	const char *helper;
 };
 
 /* @service must have an agent. Return: never NULL. */

@@ -4,6 +4,7 @@
 #include "cmservice_crm.h"
 #include "cmservice_crm_cluster.h"
 #include "cmservice_crm_store.h"
+#include "cmservice_current.h"
 #include "cmservice_replica.h"
 
 #include <stdio.h>
@@ -30,15 +31,24 @@ static const char *section_choose(bool is_score)
 	return "nodes";
 }
 
+/* The agent can read a score that cmservice keeps, and its writes have no effect. */
+static bool is_kept(const char *name)
+{
+	return !strcmp(name, crm_variable(REPLICA_KEPT_SCORE)) && !crm_view_read() &&
+	       replica_current_keeps(name);
+}
+
 static int attribute_run(const char *name, const char *section)
 {
+	bool kept = is_kept(name);
 	struct attribute attribute = {
-		.name = name, .value = crm_given['v'], .transient = !strcmp(section, "status"),
+		.name = name, .value = crm_given['v'],
+		.transient = !strcmp(section, "status") && !kept,
 	};
 	int code = strcmp(section, "crm_config") ? crm_node_choose(&attribute.node) : 0;
 
 	if (code || crm_given['v'] || crm_given['D'])
-		return code ?: crm_store_put(attribute);
+		return code || kept ? code : crm_store_put(attribute);
 	code = crm_store_get(&attribute);
 	if (code && (code != CRM_EX_NOSUCH || !crm_given['d']))
 		return code;

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The agent mariadb scores only one replica, and only while no node has a score.  So the cluster
- * could neither move its primary nor tell whether a replica is ready.  cmservice therefore scores
- * each replica that follows a primary, and compares their positions before each promote.
+ * A commit of MariaDB waits for one replica only, so among several current replicas one may have
+ * more than the others.  cmservice therefore compares their positions before it promotes one.
  * These functions do nothing for an agent without the hook @position (cmservice_hooks.h).
  */
 #ifndef CMSERVICE_ELECTION_H
@@ -11,7 +10,7 @@
 #include "cmservice.h"
 
 bool replica_election_applies(const struct service *service);
-/* Gives this replica a score, unless it has one. */
+/* Under a primary of release 0.6, each replica gives itself a score. */
 void replica_election_enter(const struct service *service);
 /* Lets the agent publish the position of this replica. */
 void replica_election_publish(const struct service *service);

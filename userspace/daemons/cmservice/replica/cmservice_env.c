@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What every action of a promotable agent finds in its environment: replicas.rst. */
+#include "cmservice_current.h"
+#include "cmservice_hooks.h"
 #include "cmservice_replica.h"
 
 #include <stdio.h>
@@ -138,11 +140,14 @@ int replica_environment(const struct service *service)
 	};
 	const struct replica_view *view = &replica_view;
 	const char *node = getenv("SG_NODE") ?: "";
-	char report[BASE_PATH_MAX] = "", count[8];
+	char report[BASE_PATH_MAX] = "", count[8], score[REPLICA_SCORE_NAME_SIZE];
 	int err = addresses_export() || score_export(service) || timeout_export();
 
 	for (size_t i = 0; i < sizeof(fixed) / sizeof(fixed[0]); i++)
 		err |= setenv(fixed[i][0], fixed[i][1], 1);
+	replica_score_name(service, score);
+	if (service_hooks_of(service)->helper && view->count > 1)
+		err |= setenv(REPLICA_KEPT_SCORE, score, 1);
 	/* cmcheckconf has no note and no view. */
 	if (service->note)
 		replica_path(service, REPLICA_REPORT_SUFFIX, report);

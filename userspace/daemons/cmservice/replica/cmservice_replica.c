@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Start, stop, promote, demote and monitor of a replica, each with its notifications. */
+#include "cmservice_current.h"
 #include "cmservice_election.h"
 #include "cmservice_promote.h"
 #include "cmservice_replica.h"
@@ -70,6 +71,10 @@ static int start_in_turn(struct service *service, bool again)
 			       "this node; run cmhaltpkg and cmrunpkg here after fixing its data");
 		return OCF_ERR_GENERIC;
 	}
+	if (!replica_current_start(service)) {
+		base_str_print(service->why, sizeof(service->why), "it cannot give up its score");
+		return OCF_ERR_GENERIC;
+	}
 	plan.nodes[REPLICA_START] = view->self;
 	replica_notify(service, &plan, false, REPLICA_START, others());
 	replica_report_remove(service);
@@ -136,11 +141,16 @@ static bool demote(struct service *service, const struct replica_plan *plan)
 {
 	int code;
 
+	/* The agent cannot end a commit that waits for a replica. */
+	if (!replica_role.failed)
+		replica_current_settle(service);
 	replica_notify(service, plan, false, REPLICA_DEMOTE, others() | view->self);
 	service_log(service, "demote");
 	code = service_agent_down(service, true);
 	if (code)
 		service_log(service, "%s", service->why);
+	if (!replica_role.failed && !replica_current_settle(service))
+		code = OCF_ERR_GENERIC;
 	replica_refresh(service, 0);
 	replica_role_set(service, code ? CONF_REPLICA_CHANGING : CONF_REPLICA_REPLICA,
 			 code || replica_role.failed);
@@ -276,6 +286,8 @@ static int promote(struct service *service)
 		replica_event(service, "replica-failed", service->why);
 		return has_withdrawn(service, score) ? ASSIST_PROMOTE_LATER : EXIT_OTHER_NODE;
 	}
+	if (!replica_current_promote(service))
+		return ASSIST_PROMOTE_LATER;
 	replica_role_set(service, CONF_REPLICA_PRIMARY, false);
 	if (*replica_get(0, REPLICA_FORMER))
 		replica_set(service, 0, REPLICA_FORMER, NULL, NULL);
@@ -389,17 +401,20 @@ bool replica_watch(struct service *service, u64 until_ns)
 	for (;;) {
 		json_int_t seen = base_json_int(view->table, "digest");
 		bool well = replica_lock(service);
-		u64 next_ns;
+		u64 next_ns, marks_ns;
 
 		if (!well)
 			return false;
 		well = attend(service);
+		marks_ns = replica_current_attend(service);
 		replica_unlock();
 		if (!well || base_clock_ns() >= until_ns)
 			return well;
 		next_ns = replica_report_publish(service);
 		if (next_ns > service->monitor_due_ns)
 			next_ns = service->monitor_due_ns;
+		if (next_ns > marks_ns)
+			next_ns = marks_ns;
 		/* What attend() has read may need it again. */
 		if (seen == base_json_int(view->table, "digest"))
 			replica_refresh(service, next_ns < until_ns ? next_ns : until_ns);

@@ -53,8 +53,12 @@ u64 replica_named(const char *node);
 const char *replica_get(u64 set, const char *name);
 /* Of the first node of @set; CONF_NO_SCORE: it has none. */
 s32 replica_score(const struct service *service, u64 set);
+#define REPLICA_SCORE_NAME_SIZE	(CONF_NAME_MAX + sizeof(CONF_ATTR_SCORE))
+void replica_score_name(const struct service *service, char name[REPLICA_SCORE_NAME_SIZE]);
 int replica_set(const struct service *service, u64 set, const char *name, const char *value,
 		const char *expected);
+int replica_set_durable(const struct service *service, u64 set, const char *name,
+			const char *value);
 
 /* cmservice_env.c */
 #define REPLICA_ATTRIBUTES	"TOCSIN_ATTRIBUTES"

@@ -43,13 +43,18 @@ const char *replica_get(u64 set, const char *name)
 	return attribute_value(replica_view.table, &wanted) ?: "";
 }
 
+void replica_score_name(const struct service *service, char name[REPLICA_SCORE_NAME_SIZE])
+{
+	base_str_print(name, REPLICA_SCORE_NAME_SIZE, CONF_ATTR_SCORE "%s", service->name);
+}
+
 s32 replica_score(const struct service *service, u64 set)
 {
-	char name[CONF_NAME_MAX + sizeof(CONF_ATTR_SCORE)];
+	char name[REPLICA_SCORE_NAME_SIZE];
 	struct attribute durable = { .node = replica_node(set), .name = name };
 	const char *transient;
 
-	base_str_print(name, sizeof(name), CONF_ATTR_SCORE "%s", service->name);
+	replica_score_name(service, name);
 	transient = replica_get(set, name);
 	return conf_score_read(*transient ? transient :
 			       attribute_value(replica_view.table, &durable) ?: "");
@@ -112,19 +117,30 @@ bool replica_refresh(const struct service *service, u64 until_ns)
 	return replica_view_read(socket, until_ns);
 }
 
-int replica_set(const struct service *service, u64 set, const char *name, const char *value,
-		const char *expected)
+static int store(const struct service *service, struct attribute attribute)
 {
-	const struct attribute attribute = {
-		.scope = getenv("SG_PACKAGE") ?: "", .node = replica_node(set), .name = name,
-		.value = value, .expected = expected, .transient = true,
-	};
 	char socket[BASE_PATH_MAX], why[ATTRIBUTE_WHY_MAX];
 	int err;
 
+	attribute.scope = getenv("SG_PACKAGE") ?: "";
 	service_cmcld_path(service, socket);
 	err = attribute_write(socket, &attribute, why);
 	if (err && err != -ECANCELED)
-		service_log(service, "the attribute %s was not written: %s", name, why);
+		service_log(service, "the attribute %s was not written: %s", attribute.name, why);
 	return err;
+}
+
+int replica_set(const struct service *service, u64 set, const char *name, const char *value,
+		const char *expected)
+{
+	return store(service, (struct attribute){
+		.node = replica_node(set), .name = name, .value = value, .expected = expected,
+		.transient = true });
+}
+
+int replica_set_durable(const struct service *service, u64 set, const char *name,
+			const char *value)
+{
+	return store(service, (struct attribute){
+		.node = replica_node(set), .name = name, .value = value });
 }

@@ -144,14 +144,16 @@ const struct conf_agent conf_agents[] = {
 	  .identity = PER_NODE("data directory", "pgdata"), .catch_up_s = 6 },
 	{ "ocf:heartbeat:mariadb",
 	  .flags = CONF_AGENT_NO_STORAGE | CONF_AGENT_NEEDS_ROLES | CONF_AGENT_COMMON_NAME,
-	  .identity = PER_NODE("data directory", "datadir"), .hooks = CONF_HOOKS_MARIADB },
+	  .identity = PER_NODE("data directory", "datadir"), .node_attributes = 4,
+	  .hooks = CONF_HOOKS_MARIADB },
 	{ "ocf:heartbeat:mysql", .flags = CONF_AGENT_NO_STORAGE,
 	  .identity = PER_NODE("data directory", "datadir") },
 	{ "ocf:heartbeat:oralsnr", .identity = PER_NODE("listener", "sid listener") },
 	{ "ocf:heartbeat:apache", .flags = CONF_AGENT_NO_STORAGE },
 	{ "ocf:heartbeat:named", .flags = CONF_AGENT_NO_STORAGE },
 	{ "ocf:heartbeat:nginx", .flags = CONF_AGENT_NO_STORAGE },
-	{ "ocf:heartbeat:redis", .flags = CONF_AGENT_NO_STORAGE },
+	{ "ocf:heartbeat:redis", .flags = CONF_AGENT_NO_STORAGE, .node_attributes = 4,
+	  .hooks = CONF_HOOKS_REDIS },
 
 	/* ---- agents that only keep a state file ---- */
 	{ "ocf:heartbeat:AudibleAlarm", .identity = state_file },
