@@ -57,6 +57,7 @@ def container_traps():
                               ("error", "/usr/bin/podman --log-level=info container start -a b"),
                               ("error", "/usr/bin/docker-compose -f /a.yml up"),
                               ("warning", "/bin/sh -c 'docker rm a && exec docker run b'"),
+                              ("error", "/bin/sh -c 'exec docker run --restart=always b'"),
                               ("", "/usr/bin/docker exec a run"), ("", "/opt/docker/app run"),
                               ("", "/usr/bin/docker events | /opt/app start")):
         expect(severity, "cmmakepkg --container", f'service_name s@;service_cmd "{command}"')

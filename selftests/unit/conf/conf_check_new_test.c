@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What an earlier release has installed still loads, and does not block other changes. */
+/* An installed package with a hazard loads, and blocks no change but its own. */
 #include "conf_case.h"
 
 #include <conf/conf_check.h>
@@ -27,7 +27,9 @@ static void installed_faults_are_warnings(void **state)
 {
 	static char same[] = INSTALLED;
 	static char more[] = INSTALLED "== package\npackage_name c\nservice_name c\n" AGENT;
+	static char changed[] = INSTALLED "pev_other yes\n";
 	static u8 binary[CONF_BINARY_MAX];
+	struct conf_case *own = case_run(changed);
 	struct conf_case *first = case_run(same), *next = case_run(more), *old = case_new();
 	int size = conf_encode(first->conf, binary, sizeof(binary));
 
@@ -37,6 +39,8 @@ static void installed_faults_are_warnings(void **state)
 	expect(first->conf, old->conf, 0, 3);
 	expect(old->conf, old->conf, 0, 0);
 	expect(next->conf, old->conf, 1, 3);
+	expect(own->conf, old->conf, 1, 2);
+	case_free(own);
 	case_free(first);
 	case_free(next);
 	case_free(old);

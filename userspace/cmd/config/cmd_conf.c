@@ -14,6 +14,7 @@
 #include <base/base_json.h>
 #include <base/base_lines.h>
 #include <conf/conf_check.h>
+#include <conf/conf_hazard.h>
 #include <installed/module.h>
 #include <unistd.h>
 
@@ -235,10 +236,15 @@ static int leave_out(struct conf *conf, const char *name)
 	return CMD_OK;
 }
 
+/* The configuration whose hazards are tolerated; see conf_hazard.h. */
+static const struct conf *accepted(const struct cmd_conf *run)
+{
+	return run->returning ? run->conf : run->old;
+}
+
 /* Goes on after a fault, so that one run finds them all. */
 int cmd_conf_read(struct cmd_conf *run)
 {
-	const struct conf *accepted;
 	int code = begin(run);
 
 	if (code)
@@ -253,9 +259,8 @@ int cmd_conf_read(struct cmd_conf *run)
 	if (cmd_conf_look_up(run))
 		code = CMD_FAILED;
 	conf_check(run->conf, run->report);
-	accepted = run->returning ? run->conf : run->old;
-	conf_check_new(run->conf, accepted, run->report);
-	cmd_limits_check(run->conf, accepted, run->report, stderr);
+	conf_check_new(run->conf, accepted(run), run->report);
+	cmd_limits_check(run->conf, accepted(run), run->report, stderr);
 	return print_report(run) ? CMD_FAILED : code;
 }
 
@@ -301,7 +306,10 @@ static int print_node_faults(struct cmd_conf *run, const json_t *answer)
 	code = compare_generation(run, answer);
 	json_array_foreach(json_object_get(answer, "faults"), i, fault) {
 		const char *severity = json_string_value(json_object_get(fault, "severity"));
+		const char *owner = base_json_text(fault, "hazard");
 
+		if (*owner && conf_hazard_severity(run->conf, accepted(run), owner) == CONF_ERROR)
+			severity = "error";
 		fprintf(stderr, "node %s: %s: %s\n", name, severity,
 			json_string_value(json_object_get(fault, "text")));
 		if (!strcmp(severity, "error"))

@@ -32,7 +32,7 @@
  * @expected: of --if-generation, or 0; @restart: --restart
  * @now: --now; @named: its operands, up to a NULL; @taking_back: this run undoes one that failed
  * @before: the generation to which an undo of this change returns; with @undo, this one does
- * @returning: @conf was installed before, perhaps by a release with fewer checks
+ * @returning: @conf was installed before, so its hazards are tolerated
  * @declined: the user has said no; @installed: the change is made
  */
 struct cmd_conf {

@@ -100,6 +100,9 @@ const char *service_package(void);
 void service_log(const struct service *service, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 void service_finding(bool error, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* A finding that is a hazard (conf_hazard.h).  @only_failover: not in a multi-node package */
+void service_hazard(bool only_failover, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
 
 /* cmservice_child.c */
 /* Make SIGTERM end this process together with the child that it waits for. */

@@ -6,8 +6,8 @@
 #include "conf.h"
 
 /**
- * conf_check_new - after conf_check(), the rules that earlier releases did not have
- * @old: the installed configuration, or NULL. A fault that it has, too, is only a warning.
+ * conf_check_new - after conf_check(), the rules that an installed configuration may break
+ * @old: the installed configuration, or NULL; see conf_hazard.h
  */
 void conf_check_new(const struct conf *conf, const struct conf *old, struct conf_report *report);
 

@@ -61,4 +61,8 @@ struct conf_change {
 u32 conf_diff(const struct conf *old, const struct conf *new,
 	      void (*visit)(void *arg, const struct conf_change *change), void *arg);
 
+/* The same for one @package, or with NULL for the cluster and its tapes. */
+void conf_diff_file(const struct conf *old, const struct conf *new, const char *package,
+		    void (*visit)(void *arg, const struct conf_change *change), void *arg);
+
 #endif

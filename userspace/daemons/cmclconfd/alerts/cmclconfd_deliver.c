@@ -6,6 +6,7 @@
  */
 #include "cmclconfd_advice.h"
 #include "cmclconfd_alert.h"
+#include "cmclconfd_hazard.h"
 #include "cmclconfd_mailer.h"
 #include "cmclconfd_store.h"
 
@@ -268,6 +269,7 @@ static void command_check(const char *command, const char *path, json_t *faults)
 			"URL in single quotes"));
 	if (*path && base_script_check(path, why, sizeof(why)))
 		warn(faults, json_sprintf("ALERT_COMMAND %s: %s", path, why));
+	clconfd_hazard_program(faults, "ALERT_COMMAND", "ALERT_COMMAND", path);
 }
 
 void clconfd_alert_warn(const struct conf *conf, json_t *faults)

@@ -4,13 +4,16 @@
  * address that answers for a package's address is known to be a node's, or a stranger's.
  */
 #include "cmclconfd_inuse.h"
+#include "cmclconfd_store.h"
+#include "cmclconfd_verify.h"
 
 #include <poll.h>
 #include <stdarg.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <base/base_json.h>
 #include <conf/conf_address.h>
+#include <conf/conf_agent.h>
+#include <conf/conf_service.h>
 #include <ip/neighbour_proxy.h>
 #include <ip/relocatable.h>
 #include <unistd.h>
@@ -34,6 +37,7 @@ struct question {
 
 struct inuse {
 	const struct conf *conf;
+	struct conf *old;		/* the installed one, or NULL */
 	const struct conf_node *self;
 	json_t *faults;
 	json_t *status;			/* of this node's cmcld, or NULL */
@@ -45,17 +49,68 @@ struct inuse {
 	u32 count;
 };
 
-static void __attribute__((format(printf, 2, 3)))
-warn(struct inuse *inuse, const char *format, ...)
+/* Only a new address is refused: the clients of an installed one need their package. */
+static void __attribute__((format(printf, 3, 4)))
+say(struct inuse *inuse, bool refused, const char *format, ...)
 {
-	char text[CLCONFD_TEXT_MAX];
 	va_list args;
 
 	va_start(args, format);
-	vsnprintf(text, sizeof(text), format, args);
+	clconfd_fault_add(inuse->faults, refused ? "error" : "warning", format, args);
 	va_end(args);
-	json_array_append_new(inuse->faults, json_pack("{s:s,s:s}", "severity", "warning",
-						       "text", text));
+}
+
+/* ---- the addresses of a package ---- */
+
+#define ADDRESSES_MAX	(CONF_PKG_ADDRESSES_MAX + CONF_SERVICES_MAX)
+
+/* Return: false unless the agent of @service adds an address in one of the cluster's subnets. */
+static bool agent_address(const struct conf *conf, const struct conf_package *package, u8 service,
+			  struct conf_address *address)
+{
+	const struct conf_item *agent = conf_service_next(conf, package, service, NULL,
+							  "ocf_agent");
+	const struct conf_identity *identity =
+		agent ? conf_agent_identity(conf_text(conf, agent->value), NULL) : NULL;
+	const char *text = identity && !strcmp(identity->noun, CONF_NOUN_ADDRESS) ?
+			   conf_service_param(conf, package, service, identity->parameters) : "";
+
+	if (package->type != CONF_FAILOVER || conf_address_parse(text, strlen(text), address))
+		return false;
+	for (u16 i = 0; i < conf->cluster.subnet_count; i++) {
+		address->prefix_len = conf->cluster.subnet[i].network.prefix_len;
+		if (conf_address_within(address, &conf->cluster.subnet[i].network))
+			return true;
+	}
+	return false;
+}
+
+/* Lists them with the prefix lengths of their subnets.  Return: their number. */
+static u16 addresses_list(const struct conf *conf, const struct conf_package *package,
+			  struct conf_address list[ADDRESSES_MAX])
+{
+	u16 count;
+
+	for (count = 0; count < package->address_count; count++) {
+		list[count] = package->address[count].address;
+		list[count].prefix_len = package->address[count].subnet.prefix_len;
+	}
+	for (u8 i = 0; i < package->service_count; i++)
+		count += agent_address(conf, package, i, &list[count]);
+	return count;
+}
+
+/* A node that is being added cannot tell what is new, and leaves this to the others. */
+static bool is_new(const struct inuse *inuse, const struct conf_address *address)
+{
+	const struct conf *old = inuse->old;
+	struct conf_address list[ADDRESSES_MAX];
+
+	for (u16 i = 0; old && i < old->package_count; i++)
+		for (u16 k = addresses_list(old, &old->package[i], list); k--; )
+			if (conf_address_same(&list[k], address))
+				return false;
+	return old || inuse->conf->cluster.generation == 1;
 }
 
 /* ---- whom to ask ---- */
@@ -77,19 +132,13 @@ static struct question *question_add(struct inuse *inuse, const struct conf_addr
 	return question;
 }
 
-static bool runs_here(const struct inuse *inuse, const struct conf_package *package)
-{
-	for (u16 i = 0; i < package->node_count; i++)
-		if (package->node[i].id == inuse->self->id)
-			return true;
-	return false;
-}
-
 static void questions_of_package(struct inuse *inuse, const struct conf_package *package)
 {
-	for (u16 i = 0; i < package->address_count && runs_here(inuse, package); i++) {
-		struct question *question = question_add(inuse, &package->address[i].address,
-							 package->address[i].subnet.prefix_len);
+	struct conf_address list[ADDRESSES_MAX];
+	u16 count = addresses_list(inuse->conf, package, list);
+
+	for (u16 i = 0; i < count && clconfd_runs_on(package, inuse->self); i++) {
+		struct question *question = question_add(inuse, &list[i], list[i].prefix_len);
 
 		if (question)
 			question->package = package;
@@ -115,7 +164,7 @@ static bool questions_make(struct inuse *inuse, const struct clconfd_scope *scop
 	size_t room = CONF_NODES_MAX * CONF_INTERFACES_MAX * CONF_ADDRESSES_MAX;
 
 	for (u16 i = 0; i < conf->package_count; i++)
-		room += conf->package[i].address_count;
+		room += conf->package[i].address_count + conf->package[i].service_count;
 	inuse->question = calloc(room, sizeof(*inuse->question));
 	for (u16 i = 0; inuse->question && i < conf->package_count; i++)
 		if (!scope || scope->package[i])
@@ -206,11 +255,13 @@ static const struct conf_node *node_by_mac(const struct inuse *inuse, const u8 *
 	return NULL;
 }
 
-/* One node says it: the first of the package's nodes that is there. */
+/* One node warns: the first of the package's nodes that is there.  Each node refuses. */
 static bool said_by_another(const struct inuse *inuse, const struct question *asked)
 {
 	const struct conf_package *package = asked->package;
 
+	if (is_new(inuse, &asked->address))
+		return false;
 	for (u16 i = 0; i < package->node_count && package->node[i].id != inuse->self->id; i++)
 		for (u32 k = 0; k < inuse->count; k++)
 			if (inuse->question[k].node && inuse->question[k].count &&
@@ -238,9 +289,23 @@ static bool may_run_on(const struct inuse *inuse, const struct conf_package *pac
 	return !inuse->status;
 }
 
+/* Such a run may have addresses that no package lists.  cmcld gives them to no other package. */
+static bool has_changed_run(const struct inuse *inuse, const struct conf_node *node)
+{
+	const json_t *item;
+	size_t i;
+
+	json_array_foreach(json_object_get(inuse->status, "packages"), i, item)
+		if (base_json_is(item, "node", node->name) &&
+		    base_json_flag(item, "changed_since_start"))
+			return true;
+	return false;
+}
+
 static void judge(struct inuse *inuse, const struct question *asked)
 {
 	char text[CONF_ADDRESS_TEXT_MAX], mac[NEIGHBOUR_MAC_TEXT];
+	bool refused = is_new(inuse, &asked->address);
 
 	conf_address_print(&asked->address, text);
 	for (u8 i = 0; i < asked->count; i++) {
@@ -248,13 +313,14 @@ static void judge(struct inuse *inuse, const struct question *asked)
 
 		neighbour_mac_print(asked->mac[i], mac);
 		if (!node)
-			warn(inuse, "package %s: ip_address %s is in use by another host, hardware "
-			     "address %s: clients may reach that one; remove the address from that "
-			     "host, or choose another", asked->package->name, text, mac);
+			say(inuse, refused, "package %s: ip_address %s is in use by another host, "
+			    "hardware address %s: clients may reach that one; remove the address "
+			    "from that host, or choose another", asked->package->name, text, mac);
 		else if (!may_run_on(inuse, asked->package, node))
-			warn(inuse, "package %s: ip_address %s is on node %s, hardware address %s, "
-			     "where the package does not run; remove it there (ip address del)",
-			     asked->package->name, text, node->name, mac);
+			say(inuse, refused && !has_changed_run(inuse, node), "package %s: "
+			    "ip_address %s is on node %s, hardware address %s, where the package "
+			    "does not run; remove it there (ip address del)", asked->package->name,
+			    text, node->name, mac);
 	}
 }
 
@@ -271,9 +337,9 @@ static void judge_proxy(struct inuse *inuse, const struct question *asked)
 		return;
 	conf_address_print(&asked->address, text);
 	neighbour_mac_print(asked->proxy, mac);
-	warn(inuse, "package %s: another host, hardware address %s, answers for ip_address %s and "
-	     "its whole subnet: clients may reach that one; turn off its proxy ARP",
-	     asked->package->name, mac, text);
+	say(inuse, is_new(inuse, &asked->address), "package %s: another host, hardware address "
+	    "%s, answers for ip_address %s and its whole subnet: clients may reach that one; turn "
+	    "off its proxy ARP", asked->package->name, mac, text);
 }
 
 static json_t *status_get(const struct clconfd *daemon)
@@ -321,15 +387,17 @@ void clconfd_inuse(const struct clconfd *daemon, const struct conf *conf,
 	for (int i = 0; i < 2; i++)
 		inuse.fd[i] = neighbour_open(i ? 6 : 4);
 	if (inuse.fd[0] < 0)
-		warn(&inuse, "whether other hosts have the addresses of packages is not known: %s",
-		     strerror(-inuse.fd[0]));
+		say(&inuse, false, "whether other hosts have the addresses of packages is not "
+		    "known: %s", strerror(-inuse.fd[0]));
 	ask_all(&inuse);
+	inuse.old = clconfd_store_conf(daemon);
 	judge_all(&inuse, daemon);
 out:
 	for (int i = 0; i < 2; i++)
 		if (inuse.fd[i] >= 0)
 			close(inuse.fd[i]);
 	json_decref(inuse.status);
+	free(inuse.old);
 	free(inuse.question);
 	free(inuse.own);
 }

@@ -7,8 +7,8 @@
 
 /**
  * clconfd_inuse - ask the networks of this node for the addresses of its packages in @scope
- * Adds warnings to @faults of clconfd_verify().  A node that runs the package may have
- * them.  Context: a job; takes 600 ms.
+ * Adds to @faults an error for a new address, and a warning for an installed one.  A node that
+ * runs the package may have them.  Context: a job; takes 600 ms.
  */
 void clconfd_inuse(const struct clconfd *daemon, const struct conf *conf,
 		   const struct clconfd_scope *scope, json_t *faults);

@@ -2,6 +2,7 @@
 /* Can this node open the MD arrays and LUKS volumes of a package, and does nothing else? */
 #include "cmclconfd_layer.h"
 #include "cmclconfd_advice.h"
+#include "cmclconfd_hazard.h"
 
 #include <glob.h>
 #include <stdlib.h>
@@ -224,9 +225,10 @@ static void check_key_file(struct check *check, const char *path)
 		    clconfd_advice_copy(path, advice));
 	else if (!S_ISREG(st.st_mode) || !st.st_size)
 		say(check, "error", "luks_key_file %s is empty, or not a regular file", path);
-	else if (st.st_mode & 077)
-		say(check, "warning", "luks_key_file %s is open to other users; chmod 600 %s", path,
-		    path);
+	if (err || !S_ISREG(st.st_mode) || !(st.st_mode & 077))
+		return;
+	say(check, "warning", "luks_key_file %s is open to other users; chmod 600 %s", path, path);
+	clconfd_hazard_mark(check->faults, check->package->name);
 }
 
 static void check_luks(struct check *check)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Let cmservice check the units and OCF agents of a package on this node. */
+#include "cmclconfd_hazard.h"
 #include "cmclconfd_verify.h"
 
 #include <stdlib.h>
@@ -47,7 +48,7 @@ static void account_note(const struct assist_package *package, char *line, json_
 }
 
 static void check(const struct assist_package *package, u16 word, bool depends, bool accounts,
-		  json_t *faults)
+		  bool failover, json_t *faults)
 {
 	const struct assist_run run = { .service = assist_step_value(package, word, "service") };
 	struct child_run child = { .timeout_ns = 80 * BASE_NS_PER_S, .output_max = 1 << 18 };
@@ -74,6 +75,9 @@ static void check(const struct assist_package *package, u16 word, bool depends, 
 		else if (line)
 			say(faults, strcmp(severity, "error") ? "warning" : "error",
 			    "package %s: service %s: %s", package->name, run.service, line);
+		if (line && (!strcmp(severity, "hazard") ||
+			     (failover && !strcmp(severity, "failover-hazard"))))
+			clconfd_hazard_mark(faults, package->name);
 		if (line && !strcmp(severity, "unready"))
 			json_object_update_new(json_array_get(faults, json_array_size(faults) - 1),
 					       json_pack("{s:b,s:b}", "no_takeover", true,
@@ -84,13 +88,13 @@ static void check(const struct assist_package *package, u16 word, bool depends, 
 }
 
 void clconfd_services(const struct assist_package *package, bool agents, bool depends,
-		      bool accounts, json_t *faults)
+		      bool accounts, bool failover, json_t *faults)
 {
 	for (u16 at = assist_step_next(package, -1); at < package->word_count;
 	     at = assist_step_next(package, at))
 		if (assist_step_detail(package, at, "service_unit") ||
 		    (agents && assist_step_detail(package, at, "ocf_agent")))
-			check(package, at, depends, accounts, faults);
+			check(package, at, depends, accounts, failover, faults);
 }
 
 /* @arg: for each agent false if it is used once, true if more often, or its answer */

@@ -3,6 +3,7 @@
 #include "cmclconfd_account.h"
 #include "cmclconfd_advice.h"
 #include "cmclconfd_facts.h"
+#include "cmclconfd_hazard.h"
 #include "cmclconfd_tape.h"
 
 #include <stdarg.h>
@@ -11,12 +12,15 @@
 #include <sys/stat.h>
 #include <assist/assist.h>
 #include <assist/assist_path.h>
+#include <base/base_json.h>
 #include <base/base_space.h>
 #include <conf/conf_address.h>
 #include <conf/conf_item.h>
 #include <gates/gates.h>
 #include <installed/module.h>
 #include <unistd.h>
+
+#define SUBJECT_SIZE	(CONF_NAME_MAX + 64)
 
 struct verify {
 	const struct conf *conf;
@@ -157,11 +161,17 @@ static void check_log(struct verify *verify, const struct conf_package *package)
 		    package->name, log, directory, package->name);
 }
 
+/* The owner of a hazard in a program of @keyword. */
+static const char *hazard_owner(const struct verify *verify, const char *keyword)
+{
+	return verify->package ? verify->package->name : keyword;
+}
+
 /* @owner: "package web" */
 static void check_program(struct verify *verify, const char *owner, const char *keyword,
 			  const char *path)
 {
-	char why[CLCONFD_TEXT_MAX / 2], advice[CLCONFD_TEXT_MAX];
+	char why[CLCONFD_TEXT_MAX / 2], advice[CLCONFD_TEXT_MAX], subject[SUBJECT_SIZE];
 	struct stat st;
 	int fault, err;
 
@@ -180,9 +190,8 @@ static void check_program(struct verify *verify, const char *owner, const char *
 	else if (access(path, X_OK) < 0)
 		say(verify, "error", "%s: %s %s cannot be executed; run chmod +x %s", owner,
 		    keyword, path, path);
-	else if (st.st_mode & S_IWOTH)
-		say(verify, "warning", "%s: %s %s can be changed by every user, and runs as root",
-		    owner, keyword, path);
+	base_str_print(subject, sizeof(subject), "%s: %s", owner, keyword);
+	clconfd_hazard_program(verify->faults, hazard_owner(verify, keyword), subject, path);
 	fault = base_script_check(path, why, sizeof(why));
 	if (fault)
 		say(verify, fault < 0 ? "error" : "warning", "%s: %s %s: %s", owner, keyword, path,
@@ -192,13 +201,19 @@ static void check_program(struct verify *verify, const char *owner, const char *
 static void check_command(struct verify *verify, const char *owner, const char *keyword,
 			  const char *command)
 {
-	char path[CONF_TEXT_MAX];
+	char path[CONF_TEXT_MAX], subject[SUBJECT_SIZE];
 
 	base_str_print(path, sizeof(path), "%s", command);
 	path[strcspn(path, " \t;&|<>()$`'\"")] = '\0';
 	check_program(verify, owner, keyword, path);
-	if (verify->programs && base_script_argument(command, path, sizeof(path)))
+	if (!base_script_argument(command, path, sizeof(path)))
+		return;
+	base_str_print(subject, sizeof(subject), "%s: %s", owner, keyword);
+	if (verify->programs)
 		json_array_append_new(verify->programs, json_string(path));
+	else if (!verify->package || !assist_path_provided(verify->conf, verify->package, path))
+		clconfd_hazard_program(verify->faults, hazard_owner(verify, keyword), subject,
+				       path);
 }
 
 static void check_module(struct verify *verify, const char *owner, const char *name)
@@ -336,7 +351,8 @@ static void validate_package(struct verify *verify, const struct conf_package *p
 		validate_module(verify, package, filled, conf_text(verify->conf, item->value));
 	if (env)
 		clconfd_services(filled, scripts, needs_others(package),
-				 clconfd_accounts_matter(verify->conf, package), verify->faults);
+				 clconfd_accounts_matter(verify->conf, package),
+				 package->type == CONF_FAILOVER, verify->faults);
 	if (env && verify->member)
 		clconfd_member(verify->member, filled, verify->faults);
 	assist_environment_free(env);
@@ -436,6 +452,7 @@ json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf,
 
 #define FAULTS_TOLD	100
 
+/* Hazards go first, because the command may refuse the change for them. */
 static void tell(json_t *told, json_t *faults, const char *severity)
 {
 	unsigned int count = 0;
@@ -443,10 +460,11 @@ static void tell(json_t *told, json_t *faults, const char *severity)
 	json_t *fault;
 	size_t i;
 
-	json_array_foreach(faults, i, fault)
-		if (!strcmp(json_string_value(json_object_get(fault, "severity")), severity) &&
-		    count++ < FAULTS_TOLD)
-			json_array_append(told, fault);
+	for (int hazards = 1; hazards >= 0; hazards--)
+		json_array_foreach(faults, i, fault)
+			if (base_json_is(fault, "severity", severity) &&
+			    !!json_object_get(fault, "hazard") == hazards && count++ < FAULTS_TOLD)
+				json_array_append(told, fault);
 	if (count <= FAULTS_TOLD)
 		return;
 	base_str_print(text, sizeof(text), "... and %u more of this kind", count - FAULTS_TOLD);

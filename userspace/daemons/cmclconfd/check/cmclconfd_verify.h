@@ -22,8 +22,9 @@ enum clconfd_part {
  * @only: the package; NULL: all of @scope that list this node
  * @parts: enum clconfd_part, or-ed
  * @faults: gets {severity: "error"|"warning", text}; an error means no.  A warning with
- *	no_takeover allows a move, but no start after a crash.  The severity "account" is no
- *	fault: its text is a user or group of the package, with an id.
+ *	no_takeover allows a move, but no start after a crash.  For one with hazard, see
+ *	cmclconfd_hazard.h.  The severity "account" is no fault: its text is a user or group of the
+ *	package, with an id.
  * @programs: if not NULL, CLCONFD_PROGRAMS only adds the paths to it, and opens none
  */
 struct clconfd_check {
@@ -57,10 +58,11 @@ json_t *clconfd_reservations(const struct clconfd *daemon, const struct conf *co
 
 /* CLCONFD_SERVICES: the units of a package, and its OCF agents if @agents.
  * @depends: other packages run before it starts
- * @accounts: note their users and groups */
+ * @accounts: note their users and groups
+ * @failover: it may run on only one node at a time */
 struct assist_package;
 void clconfd_services(const struct assist_package *package, bool agents, bool depends,
-		      bool accounts, json_t *faults);
+		      bool accounts, bool failover, json_t *faults);
 
 /* What a member has only while it runs: the daemons and subnets that a package's steps need. */
 void clconfd_member(const struct clconfd *daemon, const struct assist_package *package,

@@ -196,14 +196,28 @@ const char *service_package(void)
 	return getenv("SG_PACKAGE") ?: "-";
 }
 
+static void finding_print(const char *severity, const char *format, va_list args)
+{
+	printf("%s ", severity);
+	vprintf(format, args);
+	putchar('\n');
+	fflush(stdout);
+}
+
 void service_finding(bool error, const char *format, ...)
 {
 	va_list args;
 
-	printf("%s ", error ? "error" : "warning");
 	va_start(args, format);
-	vprintf(format, args);
+	finding_print(error ? "error" : "warning", format, args);
 	va_end(args);
-	putchar('\n');
-	fflush(stdout);
+}
+
+void service_hazard(bool only_failover, const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	finding_print(only_failover ? "failover-hazard" : "hazard", format, args);
+	va_end(args);
 }

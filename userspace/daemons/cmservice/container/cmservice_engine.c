@@ -215,9 +215,9 @@ static void existing_check(const char *engine, const char *name)
 	const char *policy = policy_of(engine, name);
 
 	if (policy)
-		service_finding(false, "container %s has the restart policy %s, which can start it "
-				"at boot while another node runs it; run %s update --restart=no %s",
-				name, policy, engine, name);
+		service_hazard(true, "container %s has the restart policy %s, which can start it "
+			       "at boot while another node runs it; run %s update --restart=no %s",
+			       name, policy, engine, name);
 }
 
 static void unit_check(const char *unit, bool file_read)
@@ -228,9 +228,9 @@ static void unit_check(const char *unit, bool file_read)
 
 	while (conf_container_command_next(&rest, &command)) {
 		if (command.policy)
-			service_finding(false, "%s sets the restart policy %s, which can start the "
-					"container at boot while another node runs it; remove "
-					"--restart", unit, command.policy);
+			service_hazard(true, "%s sets the restart policy %s, which can start the "
+				       "container at boot while another node runs it; remove "
+				       "--restart", unit, command.policy);
 		else if (command.verb == CONF_CONTAINER_START)
 			existing_check(command.engine, command.last);
 		else if (command.verb == CONF_CONTAINER_COMPOSE && !file_read)
@@ -248,9 +248,9 @@ void service_engine_validate(const struct service *service)
 	bool file_read = service_compose_find(service, &compose) && *compose.path;
 
 	if (file_read && compose.policy)
-		service_finding(false, "%s has the restart policy %s, which can start a container "
-				"at boot while another node runs it; remove the lines with "
-				"restart:", compose.path, compose.policy);
+		service_hazard(true, "%s has the restart policy %s, which can start a container "
+			       "at boot while another node runs it; remove the lines with "
+			       "restart:", compose.path, compose.policy);
 	if (service->unit)
 		unit_check(service->unit, file_read);
 	else if (engine)

@@ -21,6 +21,7 @@
 #define GUARD_NS	(120 * BASE_NS_PER_S)
 #define GUARD_WORDS	4
 #define ERROR_PREFIX	"error: "
+#define HAZARD_PREFIX	"hazard: "
 #define UNREADY_PREFIX	"unready: "
 
 static bool variables_export(const struct service *service)
@@ -60,6 +61,8 @@ void service_guest_validate(struct service *service)
 
 		if (!strncmp(line, UNREADY_PREFIX, strlen(UNREADY_PREFIX)))
 			printf("unready %s\n", line + strlen(UNREADY_PREFIX));
+		else if (!strncmp(line, HAZARD_PREFIX, strlen(HAZARD_PREFIX)))
+			service_hazard(true, "%s", line + strlen(HAZARD_PREFIX));
 		else
 			service_finding(error, "%s", error ? line + strlen(ERROR_PREFIX) : line);
 	}

@@ -61,9 +61,9 @@ static void relations_validate(const char *unit, bool strict)
 		const char *other = service_bus_related(unit, ties[i], "tocsin-cm");
 
 		if (*other)
-			service_finding(false, "%s has %s=%s, so an upgrade or cmhaltnode -d may "
-					"stop it; remove that (see systemctl cat %s)", unit,
-					ties[i], other, unit);
+			service_hazard(false, "%s has %s=%s, so an upgrade or cmhaltnode -d may "
+				       "stop it; remove that (see systemctl cat %s)", unit,
+				       ties[i], other, unit);
 	}
 }
 

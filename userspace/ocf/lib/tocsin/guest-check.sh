@@ -4,6 +4,8 @@
 
 is_direct() { [ "$1" = none ] || [ "$1" = directsync ]; }
 
+is_on_root() { [ "$(stat -Lc %d "$1")" = "$(stat -c %d /)" ]; }
+
 # The package's own storage is not there before its start, and never is the root file system.
 device_check() {
 	case $type-$mode-$TOCSIN_STORAGE in file-medium- | block-medium-)
@@ -15,8 +17,10 @@ device_check() {
 	if [ "$type" = block ] && [ -z "$TOCSIN_STORAGE" ]; then
 		echo "disk $from is not known to be shared, and is not held; add a line vg or pv"
 	elif [ "$type" = file ] && [ -e "$from" ] && ! is_shared "$from" &&
-		{ [ -z "$TOCSIN_STORAGE" ] || [ "$(stat -Lc %d "$from")" = "$(stat -c %d /)" ]; }
+		{ [ -z "$TOCSIN_STORAGE" ] || is_on_root "$from"; }
 	then
+		# The next node would boot its own copy, without the guest's writes.
+		! is_on_root "$from" || [ -z "$(peers)" ] || printf 'hazard: '
 		echo "disk $from is not shared; put it on NFS, a LUN or a volume of the package"
 	elif [ "$type" = file ] && findmnt -n -T "$from" -t nfs -o OPTIONS |
 		grep -q 'vers=3.*local_lock=\(none\|flock\)'
@@ -24,6 +28,7 @@ device_check() {
 		echo "disk $from is on NFS version 3, where a lost node keeps its lock; mount it" \
 			"with vers=4 or nolock"
 	fi
+	[ "$cache" != unsafe ] || printf 'hazard: '
 	is_direct "$cache" || { [ "$type" = remote ] && [ "$cache" != unsafe ]; } ||
 		echo "disk $from has the cache mode $cache, which is unsafe between nodes; set" \
 			"cache='none' with virsh edit $domain"

@@ -425,6 +425,9 @@ void conf_check_new(const struct conf *conf, const struct conf *old, struct conf
 	if (!report->errors && conf_has_routed_path(conf))
 		for (u16 n = 0; n < conf->cluster.node_count; n++)
 			check_routed(conf, &conf->cluster.node[n], report);
+	/* A faulty configuration cannot be compared with the installed one, and fails anyway. */
+	if (report->errors && old)
+		old = conf;
 	conf_check_containers(conf, old, report);
 	conf_check_twins(conf, old, report);
 }

@@ -2,6 +2,7 @@
 /* Quotes only separate words here, so a command is also found inside of sh -c "...". */
 #include <conf/conf_agent.h>
 #include <conf/conf_container.h>
+#include <conf/conf_hazard.h>
 #include <conf/conf_service.h>
 #include <conf/keyword/conf_placing.h>
 
@@ -109,9 +110,9 @@ static bool command_check(const struct conf *conf, const struct conf_package *pa
 			continue;
 		*error = conf_placing_error(package, package->service[service].place,
 					    "service_cmd");
-		/* A wrapper or a script may stop the container. */
-		if (!command.leading || package->halt_script ||
-		    conf_item_next(conf, package, NULL, "external_script"))
+		/* A wrapper or a script may stop the container, but not after a power failure. */
+		if (!command.policy && (!command.leading || package->halt_script ||
+					conf_item_next(conf, package, NULL, "external_script")))
 			error->severity = CONF_WARNING;
 		CONF_SAY(error->allowed, "a halt kills only the ", command.engine, " client, so "
 			 "the container can run on two nodes", command.policy ?
@@ -144,25 +145,6 @@ static bool policy_check(const struct conf *conf, const struct conf_package *pac
 	return true;
 }
 
-static bool service_check(const struct conf *conf, const struct conf_package *package, u8 service,
-			  struct conf_error *error)
-{
-	return command_check(conf, package, service, error) ||
-	       policy_check(conf, package, service, error);
-}
-
-static bool is_installed(const struct conf *old, const struct conf_package *package, u8 service)
-{
-	const struct conf_package *before = old ? conf_package_by_name(old, package->name) : NULL;
-	struct conf_error error;
-
-	for (u8 i = 0; before && i < before->service_count; i++)
-		if (!strcmp(before->service[i].name, package->service[service].name))
-			return before->type == package->type &&
-			       service_check(old, before, i, &error);
-	return false;
-}
-
 void conf_check_containers(const struct conf *conf, const struct conf *old,
 			   struct conf_report *report)
 {
@@ -171,10 +153,13 @@ void conf_check_containers(const struct conf *conf, const struct conf *old,
 		struct conf_error error;
 
 		for (u8 i = 0; i < package->service_count; i++) {
-			if (!service_check(conf, package, i, &error))
+			if (!policy_check(conf, package, i, &error) &&
+			    !command_check(conf, package, i, &error))
 				continue;
-			if (package->type != CONF_FAILOVER || is_installed(old, package, i))
+			if (package->type != CONF_FAILOVER)
 				error.severity = CONF_WARNING;
+			else if (error.severity == CONF_ERROR)
+				error.severity = conf_hazard_severity(conf, old, package->name);
 			conf_report_add(report, &error);
 		}
 	}

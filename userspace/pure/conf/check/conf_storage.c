@@ -184,7 +184,7 @@ static void check_tapes(const struct conf *conf, const struct conf_package *pack
 	}
 }
 
-/* Earlier releases took these types without a word, so it is no error. */
+/* These types work if the site runs their lock manager. */
 static void check_lock_manager(const struct conf_package *package, const struct volume *volume,
 			       struct conf_report *report)
 {

@@ -5,6 +5,7 @@
  */
 #include <conf/conf_address.h>
 #include <conf/conf_agent.h>
+#include <conf/conf_hazard.h>
 #include <conf/conf_service.h>
 #include <conf/conf_storage_kind.h>
 #include <conf/conf_twin.h>
@@ -193,15 +194,13 @@ static void compare(struct walk *walk, const struct thing *thing)
 		walk->found = *thing;
 }
 
-static bool holds(struct check *check, const struct conf *conf, const struct conf_package *package,
+static bool holds(struct check *check, const struct conf_package *package,
 		  const struct thing *sought, struct thing *found)
 {
-	struct walk walk = { check, conf, package, compare, .sought = sought };
+	struct walk walk = { check, check->conf, package, compare, .sought = sought };
 
-	if (package)
-		things_visit(&walk);
-	if (found)
-		*found = walk.found;
+	things_visit(&walk);
+	*found = walk.found;
 	return walk.found.noun;
 }
 
@@ -217,21 +216,18 @@ static bool are_apart(const struct conf_package *a, const struct conf_package *b
 	return true;
 }
 
-static const struct conf_package *installed(const struct check *check,
-					    const struct conf_package *package)
+static bool is_refused(const struct check *check, const struct conf_package *package)
 {
-	return check->old ? conf_package_by_name(check->old, package->name) : NULL;
+	return conf_hazard_severity(check->conf, check->old, package->name) == CONF_ERROR;
 }
 
 /* The message has no value, which might be a password. */
 static void complain(struct check *check, const struct conf_package *package,
 		     const struct thing *thing, const struct conf_package *other)
 {
-	const struct conf_package *one = installed(check, package), *two = installed(check, other);
 	struct conf_error error = conf_placing_error(package, thing->place, thing->keyword);
 
-	if (thing->doubtful || (holds(check, check->old, one, thing, NULL) &&
-				holds(check, check->old, two, thing, NULL) && !are_apart(one, two)))
+	if (thing->doubtful || !(is_refused(check, package) || is_refused(check, other)))
 		error.severity = CONF_WARNING;
 	if (thing->agent)
 		CONF_SAY(error.found, "\"", thing->agent, "\"");
@@ -266,7 +262,7 @@ static void twin_find(struct walk *walk, const struct thing *thing)
 	for (const struct conf_package *other = check->conf->package; other < walk->package;
 	     other++) {
 		/* conf_check() compares keywords with keywords. */
-		if (!holds(check, check->conf, other, thing, &twin) ||
+		if (!holds(check, other, thing, &twin) ||
 		    (!thing->agent && !twin.agent) || are_apart(other, walk->package))
 			continue;
 		if (twin.place.line && !thing->place.line)
@@ -298,19 +294,6 @@ static bool is_exclusive(const struct walk *walk, const struct conf_item *agent)
 	       strcmp(param(walk, agent, "activation_mode"), "shared");
 }
 
-static bool was_exclusive(const struct conf *old, const struct walk *now,
-			  const struct conf_item *agent)
-{
-	struct walk walk = { .conf = old, conf_package_by_name(old, now->package->name) };
-	const struct conf_item *item = NULL;
-
-	while (walk.package && (item = conf_item_next(old, walk.package, item, "ocf_agent")))
-		if (is_exclusive(&walk, item) &&
-		    parameters_sum(&walk, item) == parameters_sum(now, agent))
-			return true;
-	return false;
-}
-
 void conf_check_twins(const struct conf *conf, const struct conf *old, struct conf_report *report)
 {
 	conf_check_twins_unique(conf, old, NULL, NULL, report);
@@ -323,8 +306,7 @@ void conf_check_twins(const struct conf *conf, const struct conf *old, struct co
 			if (!is_exclusive(&walk, item))
 				continue;
 			error = conf_placing_error(walk.package, item->place, "ocf_agent");
-			if (old && was_exclusive(old, &walk, item))
-				error.severity = CONF_WARNING;
+			error.severity = conf_hazard_severity(conf, old, walk.package->name);
 			CONF_SAY(error.found, "\"", conf_text(conf, item->value), "\"");
 			CONF_SAY(error.allowed, "a multi-node package cannot have what only one "
 				 "node may use at a time");

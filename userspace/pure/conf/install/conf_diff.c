@@ -268,20 +268,37 @@ static void load_package(struct file *file, const struct conf *conf, const char 
 		conf_walk_package(conf, package, collect, file);
 }
 
+static void compare_file(struct diff *diff, const struct conf *old, const struct conf *new,
+			 const char *package)
+{
+	diff->package = package;
+	if (package) {
+		load_package(&diff->old, old, package);
+		load_package(&diff->new, new, package);
+	} else {
+		load_cluster(&diff->old, old);
+		load_cluster(&diff->new, new);
+	}
+	compare_files(diff);
+}
+
 static void compare_all(struct diff *diff, const struct conf *old, const struct conf *new)
 {
 	const struct conf *listed = diff->additions ? new : old;
 
-	diff->package = NULL;
-	load_cluster(&diff->old, old);
-	load_cluster(&diff->new, new);
-	compare_files(diff);
-	for (u16 i = 0; i < listed->package_count; i++) {
-		diff->package = listed->package[i].name;
-		load_package(&diff->old, old, diff->package);
-		load_package(&diff->new, new, diff->package);
-		compare_files(diff);
-	}
+	compare_file(diff, old, new, NULL);
+	for (u16 i = 0; i < listed->package_count; i++)
+		compare_file(diff, old, new, listed->package[i].name);
+}
+
+void conf_diff_file(const struct conf *old, const struct conf *new, const char *package,
+		    void (*visit)(void *arg, const struct conf_change *change), void *arg)
+{
+	struct diff diff = { .visit = visit, .arg = arg };
+
+	compare_file(&diff, old, new, package);
+	diff.additions = true;
+	compare_file(&diff, old, new, package);
 }
 
 u32 conf_diff(const struct conf *old, const struct conf *new,
