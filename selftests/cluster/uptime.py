@@ -19,7 +19,7 @@ TABLE = pathlib.Path(__file__).resolve().parents[2] / "Documentation/reference/p
 # No single fault may cause these, so they do not excuse a missing takeover.
 INEXCUSABLE = re.compile("cluster_|package_|auto_run_disabled")
 # A busy host can cause these.
-NOISE = {"timer_late", "lock_lun_slow", "takeover_wait_short"}
+NOISE = {"timer_late", "lock_lun_slow"}
 
 
 def server():

@@ -506,11 +506,6 @@ def storage_unavailable(cluster):
 
 
 @case(YES)
-def takeover_wait_short(cluster):
-    web(cluster, "n1")["nodes"][0].update(storage_latency_ns=2_300_000_000)
-
-
-@case(YES)
 def isolation_disk_slow(cluster):
     cluster.cluster["member_timeout_ns"] = 10**9
     web(cluster, "n1")["nodes"][0].update(gate_latency_ns=2_300_000_000)

@@ -89,7 +89,7 @@ class Halts:
         self.lab.networks.cut(str(self.first), testbed.QS, match="tcp dport 2049")
         time.sleep(8)
         self.lab.networks.heal()
-        self._wait(self.second, "cmviewcl -f line | grep takeover_wait_short")
+        self._wait(self.second, "cmviewcl -f line | grep storage_latency_ns")
 
     def with_disks(self):
         self.store = storage.Storage(self.lab)

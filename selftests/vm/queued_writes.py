@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The hypervisor still has writes of a node that has sent its last words."""
-import re
-
 from demo import demo as demos
 from lab import cluster, lio, testbed
 from manual import says
@@ -10,7 +8,6 @@ from pair import check
 PATIENCE_S = 240
 HEAD = ("CLUSTER_NAME demo\nMEMBER_TIMEOUT 20s\nSAFETY_TIMEOUT 20s\nTOC_MARGIN 500ms\n"
         "HEARTBEAT_INTERVAL 250ms\nISOLATION_TIMEOUT 0\n")
-KEYWORD = "CONFIGURED_IO_TIMEOUT_EXTENSION"
 SLOW = "/dev/disk/by-id/virtio-slow"
 FILE = "/srv/slow/data"
 BURST = f"""#!/usr/bin/python3
@@ -50,16 +47,6 @@ class Queued:
         says(self.first, "/root/burst 24 && sleep 6")
         self._throttle(0)
 
-    def _advice(self):
-        return re.findall(rf"{KEYWORD}\s+(\d+s)", self.second.run(
-            "cmviewcl -v", timeout=PATIENCE_S, check=False).out)
-
-    def _extend(self, value):
-        says(self.first, f"cmgetconf -c demo | grep -v ^{KEYWORD} >/root/new.ascii && "
-             f"echo {KEYWORD} {value} >>/root/new.ascii && "
-             "cmhaltcl -f && cmapplyconf -f -C /root/new.ascii && cmruncl")
-        self._all_run_on(self.first)
-
     def form(self):
         lio.equip(self.lab, self.stage)
         self.lab.start()
@@ -88,13 +75,11 @@ class Queued:
         says(self.first, "cmapplyconf -f" + "".join(f" -P /root/{name}.pkg" for name in files))
         self._all_run_on(self.first)
 
-    def advised(self):
+    def measured(self):
         self._burst()
-        self.lab.wait("the problem", self._advice, PATIENCE_S, every=2)
-        self._extend(self._advice()[0])
-        self._burst()
-        check(not self._advice(), "the advised value is too small")
-        self._extend("0")
+        self.lab.wait("the latency", lambda: "storage_latency_ns" in self.second.run(
+            "cmviewcl -v -f line -p slow", timeout=PATIENCE_S, check=False).out,
+                      PATIENCE_S, every=2)
 
     def overwritten(self):
         # A reboot would empty QEMU's queue.  The monitor needs a round to see the reservations.
@@ -119,7 +104,7 @@ class Queued:
 
 STEPS = (
     ("packages run without storage, on reserved disks and on a virtio disk", Queued.form),
-    ("a slow disk is a problem, and the advised value ends it", Queued.advised),
+    ("the other node learns the latency of a slow disk", Queued.measured),
     ("after last words no queued write overwrites a synced one", Queued.overwritten),
     ("cmwhy says that only the unreserved disk had the full wait", Queued.explained),
 )

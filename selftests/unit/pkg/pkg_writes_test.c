@@ -96,6 +96,23 @@ static void by_the_last_report(void **state)
 	}
 }
 
+static void queued_writes_lengthen_the_wait(void **state)
+{
+	for (int is = 0; is < 2; is++) {
+		prepare(CONF_TAG_VG, "vg");
+		world_form();
+		reserved(is);
+		for (u16 n = 2; n <= 3; n++)
+			pkg_writes_queue_set(w.node[n].pkg, 0, 2 * WAIT_NS);
+		last_words();
+		pkg_writes_queue_set(w.node[3].pkg, 0, 0);
+		world_run(5 * WAIT_NS / 2);
+		assert_int_equal(status(0).node == 2, is);
+		world_run(WAIT_NS);
+		assert_int_equal(w.node[2].truth[0].is, UP);
+	}
+}
+
 static void added_storage_waits_for_the_record(void **state)
 {
 	struct pkg_obstacle active;
@@ -174,6 +191,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(by_its_definition),
 		cmocka_unit_test(by_the_last_report),
+		cmocka_unit_test(queued_writes_lengthen_the_wait),
 		cmocka_unit_test(added_storage_waits_for_the_record),
 		cmocka_unit_test(a_script_may_have_more_storage),
 		cmocka_unit_test(a_run_keeps_storage_that_was_removed),

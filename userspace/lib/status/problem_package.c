@@ -13,8 +13,6 @@
 #include <conf/conf_resource.h>
 
 #define TEXT_MAX	1024
-/* The upper limit of CONFIGURED_IO_TIMEOUT_EXTENSION. */
-#define EXTENSION_MAX_S	300
 /* After a change of members the nodes first report what they are able to run. */
 #define SETTLE_NS	(5 * (json_int_t)BASE_NS_PER_S)
 
@@ -293,34 +291,6 @@ static void find_storage(const struct problem_search *search, const json_t *pack
 			    base_json_text(failed, "storage_why"));
 }
 
-/* The latency is a mean; the last request of a queue takes twice as long. */
-static void find_latency(const struct problem_search *search, const json_t *package)
-{
-	char why[TEXT_MAX], remedy[TEXT_MAX] = "No wait is long enough. Repair the storage, or use "
-					       "disks with reservations.";
-	const json_t *node, *worst = NULL;
-	long long ms = 0, seconds;
-	size_t at;
-
-	json_array_foreach(json_object_get(package, "nodes"), at, node)
-		if (base_json_int(node, "storage_latency_ns") / 1000000 > ms) {
-			ms = base_json_int(node, "storage_latency_ns") / 1000000;
-			worst = node;
-		}
-	if (!worst)
-		return;
-	seconds = (2 * ms + 999) / 1000;
-	base_str_print(why, sizeof(why), "it is not reserved, and requests took %lld ms on %s", ms,
-		       name_of(worst));
-	if (ms <= EXTENSION_MAX_S * 1000)
-		base_str_print(remedy, sizeof(remedy), "Set CONFIGURED_IO_TIMEOUT_EXTENSION %llds "
-			       "in the cluster file, and apply it while the cluster is halted "
-			       "(tuning.rst, Slow storage). Or use disks with reservations.",
-			       seconds < EXTENSION_MAX_S ? seconds : EXTENSION_MAX_S);
-	problem_add(search, "takeover_wait_short", name_of(package), .node = name_of(worst),
-		    .why = why, .remedy = remedy);
-}
-
 static bool fails_checks(const struct problem_search *search, const json_t *package,
 			 const char *name)
 {
@@ -543,6 +513,5 @@ void problem_find_packages(const struct problem_search *search)
 			problem_add(search, "service_outside", name_of(package),
 				    .why = base_json_text(package, "outside"));
 		find_storage(search, package);
-		find_latency(search, package);
 	}
 }

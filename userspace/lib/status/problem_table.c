@@ -407,12 +407,6 @@ const struct problem_row problem_table[] = {
 	  "Storage of {object} has a fault on {part}",
 	  "Check the disks, and the paths to them from {part}.", "",
 	  "One of the package's nodes cannot read all of its disks." },
-	{ "takeover_wait_short", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
-	  "The takeover wait is too short for the storage of {object}",
-	  "Raise CONFIGURED_IO_TIMEOUT_EXTENSION, or use disks with reservations.", "",
-	  "Storage without a reservation took longer than TOC_MARGIN plus "
-	  "CONFIGURED_IO_TIMEOUT_EXTENSION. Queued writes of a failed node could overwrite those "
-	  "of the next one. The remedy names the value to set." },
 	{ "isolation_disk_slow", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "A slow disk of {object} may reset {part} in an outage, in spite of ISOLATION_TIMEOUT",
 	  "Use disks with reservations, or raise MEMBER_TIMEOUT.", "",

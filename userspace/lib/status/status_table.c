@@ -276,7 +276,7 @@ static const struct status_object package_node = { "node", FIELDS(
 	FIELD("storage_why", STRING | OPTIONAL, "The storage fault that the node reports."),
 	FIELD("storage_latency_ns", INTEGER | OPTIONAL,
 	      "The highest recent latency of the run's unreserved storage. Present only if it "
-	      "exceeds TOC_MARGIN plus CONFIGURED_IO_TIMEOUT_EXTENSION."),
+	      "exceeds half the takeover's margin. A takeover waits for twice this time."),
 	FIELD("gate_latency_ns", INTEGER | OPTIONAL,
 	      "The highest recent latency of the run's disks whose writes must end before the "
 	      "node's gates shut. Present only if it has such a disk.")

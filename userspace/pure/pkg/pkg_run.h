@@ -48,6 +48,13 @@ void pkg_run_attend(struct pkg *pkg, u16 package, u64 until_ns);
 /* Before the first PKG_ASSIST_READY: @run was found, and an earlier cmcld started it as @former. */
 void pkg_run_recall(struct pkg *pkg, u16 package, u32 run, const struct conf_package *former);
 
+/*
+ * Before a view: after the loss of its owner, a failover @package whose storage is not reserved
+ * waits so much longer than the full wait.  A wait that has begun is not shortened.
+ */
+void pkg_writes_queue_set(struct pkg *pkg, u16 package, u64 wait_ns);
+u64 pkg_writes_queue_ns(const struct pkg *pkg, u16 package);
+
 /* Why each failover package of @lost needs the full takeover wait; NULL for all others. */
 void pkg_writes_why_wait(const struct pkg *pkg, const struct core_member *lost,
 			 const char *why[CONF_PACKAGES_MAX]);

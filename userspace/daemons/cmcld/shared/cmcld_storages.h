@@ -14,7 +14,7 @@ struct cmcld_storage {
 	u8 state;
 	u32 run;
 	struct assist_storage report;
-	u32 latency_ms;		/* of unreserved storage, if above the margin; else 0 */
+	u32 latency_ms;		/* of unreserved storage, if above half the margin; else 0 */
 	u32 gate_ms;		/* as in struct assist_writes */
 };
 

@@ -62,6 +62,7 @@ struct pkg_slot {
 	u64 avoid_until_ns;
 	struct pkg_heir heir;
 	struct pkg_lost lost;
+	u64 queue_wait_ns;		/* see pkg_writes_queue_set() */
 	u64 heirless_ns;		/* its halt hangs: when no other node could last take it */
 	u64 trapped_ns;			/* since when it starts or halts on a disk that hangs */
 	u64 since_ns;			/* last change of the state or the recovery step */

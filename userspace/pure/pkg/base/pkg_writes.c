@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <conf/conf_item.h>
+#include <pkg/pkg_run.h>
 
 #include "pkg_private.h"
 #include "pkg_table.h"
@@ -97,9 +98,28 @@ bool pkg_writes_queued(struct pkg *pkg, u16 node, u64 incarnation)
 	return pkg->safe_incarnation[node] == incarnation && is_before(pkg, pkg->full_ns[node]);
 }
 
-bool pkg_writes_delay_release(struct pkg *pkg, const struct pkg_record *record)
+void pkg_writes_queue_set(struct pkg *pkg, u16 package, u64 wait_ns)
 {
-	return why_wait(record) && pkg_writes_queued(pkg, record->owner, record->incarnation);
+	u16 n = pkg->settings[package].slot;
+
+	if (n != PKG_NOBODY && (!pkg->slot[n].gone_ns || wait_ns > pkg->slot[n].queue_wait_ns))
+		pkg->slot[n].queue_wait_ns = wait_ns;
+}
+
+u64 pkg_writes_queue_ns(const struct pkg *pkg, u16 package)
+{
+	u16 n = pkg->settings[package].slot;
+
+	return n == PKG_NOBODY ? 0 : pkg->slot[n].queue_wait_ns;
+}
+
+bool pkg_writes_delay_release(struct pkg *pkg, const struct pkg_slot *slot,
+			      const struct pkg_record *record)
+{
+	u64 full_ns = pkg->safe_incarnation[record->owner] == record->incarnation ?
+		      pkg->full_ns[record->owner] : slot->gone_ns + pkg->takeover_wait_ns;
+
+	return why_wait(record) && is_before(pkg, full_ns + slot->queue_wait_ns);
 }
 
 bool pkg_writes_delay_start(struct pkg *pkg, const struct pkg_slot *slot)

@@ -38,7 +38,8 @@ enum pkg_writes pkg_writes_here(const struct pkg_local *local);
 /* Node half: must it delay a start that a coordinator of an earlier release has given it? */
 bool pkg_writes_delay_start(struct pkg *pkg, const struct pkg_slot *slot);
 /* Coordinator half: the owner is safe; must the package still wait? */
-bool pkg_writes_delay_release(struct pkg *pkg, const struct pkg_record *record);
+bool pkg_writes_delay_release(struct pkg *pkg, const struct pkg_slot *slot,
+			      const struct pkg_record *record);
 /* Is that incarnation safe, while its full wait still runs?  Sets the timer. */
 bool pkg_writes_queued(struct pkg *pkg, u16 node, u64 incarnation);
 

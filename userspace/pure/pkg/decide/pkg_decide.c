@@ -368,7 +368,7 @@ static bool owner_gone(struct pkg *pkg, u16 n, struct pkg_record *next)
 		pkg_wake(pkg, safe_ns);
 		return false;
 	}
-	if (pkg_writes_delay_release(pkg, next))
+	if (pkg_writes_delay_release(pkg, slot, next))
 		return false;
 	pkg_reset_gone(pkg, n, next);
 	pkg_recovery_gone(next);

@@ -4,6 +4,7 @@
 #include <endian.h>
 #include <stdlib.h>
 
+#include <conf/conf_queue.h>
 #include <conf/conf_storage_kind.h>
 #include <pkg/pkg_run.h>
 
@@ -77,6 +78,35 @@ void cmcld_storage_snapshot(const struct cmcld *cmcld, struct cmcld_storages *ou
 		return;
 	out->count = cmcld->monitor->list.count;
 	memcpy(out->entry, cmcld->monitor->list.entry, out->count * sizeof(out->entry[0]));
+}
+
+/* The highest that a run of @package reports, or a run of a package that it needs. */
+static u64 latency_ns_of(const struct cmcld *cmcld, const struct conf_package *package)
+{
+	const struct cmcld_storages *list = &cmcld->monitor->list;
+	const struct conf_dependency *needs = package->placement.dependency;
+	u32 ms = 0;
+
+	for (const struct cmcld_storage *at = list->entry; at < list->entry + list->count; at++) {
+		if (at->latency_ms > ms && !strcmp(at->package, package->name))
+			ms = at->latency_ms;
+		for (u8 i = 0; at->latency_ms > ms && i < package->placement.dependency_count; i++)
+			if (!strcmp(at->package, cmcld->conf->package[needs[i].package].name))
+				ms = at->latency_ms;
+	}
+	return ms * BASE_NS_PER_MS;
+}
+
+void cmcld_storage_waits_set(const struct cmcld *cmcld, struct pkg *pkg)
+{
+	const struct conf *conf = cmcld->conf;
+
+	for (u16 i = 0; cmcld->monitor && i < conf->package_count; i++) {
+		const struct conf_package *package = &conf->package[i];
+		u64 latency_ns = latency_ns_of(cmcld, package);
+
+		pkg_writes_queue_set(pkg, i, conf_queue_wait_ns(conf, package, latency_ns));
+	}
 }
 
 /* ---- between nodes ---- */
@@ -171,17 +201,11 @@ static struct cmcld_storage own_entry(const struct cmcld *cmcld, u16 package)
 	return entry;
 }
 
-/*
- * A node that is cut off writes until its lease ends, so its queued writes have only the margin.
- * They are no risk on disks that no other node uses: those of DRBD and of replicas.
- */
+/* Return: 0 if the margin of every takeover covers twice this latency. */
 static u32 risky_latency_ms(const struct conf *conf, u16 index, u32 ms)
 {
-	const struct conf_package *package = &conf->package[index];
-
-	if (ms * BASE_NS_PER_MS <= conf_takeover_margin_ns(conf) || package->node_count < 2 ||
-	    conf_storage_has(conf, package, CONF_STORAGE_LOCAL) ||
-	    conf_promotable(conf, package) >= 0)
+	if (ms * BASE_NS_PER_MS * 2 <= conf_takeover_margin_ns(conf) ||
+	    !conf_queue_matters(conf, &conf->package[index]))
 		return 0;
 	return ms < LATENCY_MAX_MS ? ms : LATENCY_MAX_MS;
 }

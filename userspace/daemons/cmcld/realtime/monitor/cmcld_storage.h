@@ -18,5 +18,8 @@ void cmcld_storage_news(void *arg, u16 package, const struct assist_message *new
 void cmcld_storage_greet(struct cmcld *cmcld, u16 peer);
 void cmcld_storage_message(struct cmcld *cmcld, u16 peer, const void *data, size_t size);
 void cmcld_storage_snapshot(const struct cmcld *cmcld, struct cmcld_storages *out);
+/* Before each view: tells @pkg how long each package would wait for queued writes. */
+struct pkg;
+void cmcld_storage_waits_set(const struct cmcld *cmcld, struct pkg *pkg);
 
 #endif

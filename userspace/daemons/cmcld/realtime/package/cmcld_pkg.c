@@ -427,6 +427,7 @@ void cmcld_pkg_view(struct cmcld *cmcld, const struct core_view *view,
 
 	event.view = view;
 	event.no_waits = !cmcld_member_any_waiting(cmcld, base_clock_ns());
+	cmcld_storage_waits_set(cmcld, cmcld->packages->pkg);
 	give(cmcld, &event);
 	cmcld_detach_changed(cmcld);
 	for (i = 0; i < left_count; i++) {

@@ -174,17 +174,16 @@ void cmcld_placed_waits(const struct cmcld *cmcld, const struct core_member *pee
 	const char *node = cmcld_node_name(cmcld, peer->id);
 	const char *reasons[CONF_PACKAGES_MAX] = { NULL };
 
-	if (!rest_ns)
-		return;
 	pkg_writes_why_wait(cmcld_pkg_library(cmcld), peer, reasons);
 	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
 		const char *name = cmcld->conf->package[i].name, *why = reasons[i];
+		u64 wait_ns = rest_ns + pkg_writes_queue_ns(cmcld_pkg_library(cmcld), i);
 
-		if (!why)
+		if (!why || !wait_ns)
 			continue;
 		cmcld_log(LOG_NOTICE, "Package %s waits %" PRIu64 " ms more for queued writes of "
-			  "node %s: %s", name, (u64)(rest_ns / BASE_NS_PER_MS), node, why);
+			  "node %s: %s", name, (u64)(wait_ns / BASE_NS_PER_MS), node, why);
 		cmcld_event("package-wait", "package=%s peer=%s wait_ns=%" PRIu64 " why=\"%s\"",
-			    name, node, rest_ns, why);
+			    name, node, wait_ns, why);
 	}
 }
