@@ -276,11 +276,6 @@ def rolling_stopped(cluster):
 
 
 @case(YES)
-def adapter_doubtful(cluster):
-    isolation(cluster, "n2", doubtful_adapter="eth0")
-
-
-@case(YES)
 def node_cannot_wait(cluster):
     isolation(cluster, "n2", mode="reset", obstacle="eth0: XDP can bypass the gate")
 
@@ -509,12 +504,6 @@ def storage_unavailable(cluster):
 def isolation_disk_slow(cluster):
     cluster.cluster["member_timeout_ns"] = 10**9
     web(cluster, "n1")["nodes"][0].update(gate_latency_ns=2_300_000_000)
-
-
-@case(YES)
-def isolation_needs_disk(cluster):
-    cluster.cluster["member_timeout_ns"] = 10**9
-    web(cluster, "n1")["nodes"][0].update(gate_latency_ns=1_000_000)
 
 
 @case(DOUBT)

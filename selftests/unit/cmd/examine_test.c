@@ -20,10 +20,10 @@ static const char cluster[] =
 static const char package[] =
 	"package_name db\nvg data\nip_subnet 10.1.0.0/24\nip_address 10.1.0.80\n";
 static const char healthy[] =
-	"{'version':'1','kernel':'6.1','cmcld':true,'udp_bound':true,'tcp_bound':true,"
+	"{'version':'1','cmcld':true,'udp_bound':true,'tcp_bound':true,"
 	"'settings':{'kexec_crash_loaded':1,'panic':5,'sched_rt_runtime_us':950000},"
 	"'links':{'eth0':{'mtu':1500,'networkd':'/n.network','keep':'static'}},'lvm':{},"
-	"'hosts':{'10.9.0.9':'','nas':'10.9.0.7'},'scripts':{'/db.sh':'aa'},"
+	"'scripts':{'/db.sh':'aa'},"
 	"'status':{'armed':true,'late_max_ns':1000000,'heartbeat':{}}}";
 
 static struct conf conf;
@@ -337,11 +337,8 @@ static void each_fault_is_one_finding(void **state)
 		{ "{'links':{'eth0':{'mtu':9000}}}", "MTU 9000, and n1 has 1500" },
 		{ "{'links':{'eth0':{'keep':'no'}}}", "KeepConfiguration=static" },
 		{ "{'links':{'eth0':{'lease':'10.1.0.2'}}}", "Address=10.1.0.2/24" },
-		{ "{'hosts':{'nas':''}}", "nas is not in /etc/hosts" },
-		{ "{'hosts':{'nas':'10.9.0.8'}}", "nas has another address" },
 		{ "{'scripts':{'/db.sh':'bb'}}", "/db.sh differs" },
 		{ "{'version':'2'}", "finish the upgrade" },
-		{ "{'kernel':'6.12'}", "n1 runs 6.1" },
 		{ "{'ahead_s':-40}", "-40 s" },
 		{ "{'lvm':{'volume_list':'[]'}}", "volume_list" },
 		{ "{'status':{'heartbeat':{'late_max_ns':300000000}}}", "MEMBER_TIMEOUT 2400ms" },

@@ -7,7 +7,6 @@
 #include <base/base_json.h>
 #include <base/base_shell.h>
 #include <base/version.h>
-#include <conf/conf_address.h>
 #include <conf/conf_dirs.h>
 #include <conf/conf_item.h>
 #include <net/net.h>
@@ -169,18 +168,6 @@ static void judge_ports(const struct examination *exam, const char *node, const 
 	}
 }
 
-static void judge_hosts(const struct examination *exam, const char *node, const json_t *facts)
-{
-	struct conf_address address;
-	const char *name;
-	json_t *value;
-
-	json_object_foreach(json_object_get(facts, "hosts"), name, value)
-		if (!json_string_length(value) && conf_address_parse(name, strlen(name), &address))
-			examine_found(exam, node, "%s is not in /etc/hosts\nthe node depends on a "
-				      "name server to find it\nadd it to /etc/hosts", name);
-}
-
 static bool has_groups(const struct conf *conf)
 {
 	for (u16 i = 0; i < conf->package_count; i++)
@@ -223,17 +210,12 @@ static void judge_drift(const struct examination *exam, const char *node, const 
 	const char *first = json_object_iter_key(iter), *name;
 	const json_t *there = json_object_iter_value(iter);
 	json_t *scripts = json_object_get(facts, "scripts"), *value;
-	json_t *hosts = json_object_get(facts, "hosts");
 	char word[BASE_PATH_MAX];
 
 	if (differs(facts, there, "version"))
 		examine_found(exam, node, "it has Tocsin %s, and %s has %s\nrequests that need the "
 			      "newer version are refused\nfinish the upgrade",
 			      release_of(facts), first, release_of(there));
-	if (differs(facts, there, "kernel"))
-		examine_found(exam, node, "it runs kernel %s, and %s runs %s\na package may behave "
-			      "differently after a failover\nboot the same kernel on all nodes",
-			      view_text(facts, "kernel"), first, view_text(there, "kernel"));
 	if (llabs(base_json_int(facts, "ahead_s")) > 1)
 		examine_found(exam, node, "its clock differs from this node's by %+lld s\n"
 			      "applications see time jump at a failover\nsynchronise the clocks, "
@@ -244,11 +226,6 @@ static void judge_drift(const struct examination *exam, const char *node, const 
 				      "starts differently after a failover\nrun cmsync %s on the "
 				      "node that has the right one", name, first,
 				      base_shell_word(name, word, sizeof(word)));
-	json_object_foreach(hosts, name, value)
-		if (differs(hosts, json_object_get(there, "hosts"), name))
-			examine_found(exam, node, "%s has another address in /etc/hosts than on %s"
-				      "\nthe nodes use different servers\ncorrect /etc/hosts",
-				      name, first);
 }
 
 /* Cloned machines. */
@@ -283,7 +260,6 @@ void examine_judge(const struct examination *exam)
 			continue;
 		judge_ports(exam, node, facts);
 		examine_links(exam, node, facts, mtus);
-		judge_hosts(exam, node, facts);
 		judge_drift(exam, node, facts);
 		judge_system_id(exam, node, facts);
 	}

@@ -20,15 +20,8 @@ static void run_judge(const struct problem_search *search, const char *package, 
 	char why[TEXT_MAX];
 	char remedy[TEXT_MAX] = "Repair the storage, or use disks with reservations.";
 
-	if (ms <= 0)
+	if (ms <= 0 || needed_ms <= lease_ms)
 		return;
-	if (needed_ms <= lease_ms) {
-		base_str_print(why, sizeof(why), "its writes must end within %lld ms",
-			       lease_ms / CORE_CLOSING_DIVISOR);
-		problem_add(search, "isolation_needs_disk", package, .part = node, .node = node,
-			    .why = why);
-		return;
-	}
 	base_str_print(why, sizeof(why), "requests took %lld ms on average, and the last write "
 		       "must end within %lld ms", ms, lease_ms / CORE_CLOSING_DIVISOR);
 	if (needed_ms <= (long long)CORE_MEMBER_TIMEOUT_NS_MAX / NS_PER_MS)

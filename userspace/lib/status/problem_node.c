@@ -133,8 +133,6 @@ static void find_own(const struct problem_search *search, const char *name, cons
 		json_object_get(heartbeat, "check_late_max_ns"));
 	json_int_t margin_ns = base_json_int(heartbeat, "toc_margin_ns");
 	const char *obstacle = base_json_text(json_object_get(status, "isolation"), "obstacle");
-	const char *adapter = base_json_text(json_object_get(status, "isolation"),
-					     "doubtful_adapter");
 	char why[TEXT_MAX];
 
 	if (json_is_false(json_object_get(status, "cmsrvassistd")))
@@ -143,8 +141,6 @@ static void find_own(const struct problem_search *search, const char *name, cons
 		problem_add(search, "timer_not_armed", name);
 	if (*obstacle)
 		problem_add(search, "node_cannot_wait", name, .why = obstacle);
-	else if (*adapter)
-		problem_add(search, "adapter_doubtful", name, .part = adapter);
 	if (margin_ns && late_ns > margin_ns / 2) {
 		base_str_print(why, sizeof(why), "%.0f ms of %.0f ms", (double)late_ns / 1e6,
 			       (double)margin_ns / 1e6);

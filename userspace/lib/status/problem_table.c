@@ -134,11 +134,6 @@ const struct problem_row problem_table[] = {
 	  "Remove the obstacle, or the keyword; see isolation.rst.", "",
 	  "Something can bypass the node's gates, or the node needs what they stop. It waits for a "
 	  "quorum only while it runs nothing." },
-	{ "adapter_doubtful", PROBLEM_NOTICE, "node", TAKEOVER_UNAFFECTED, 0,
-	  "{object} may be reset in an outage in which {part} loses its link",
-	  "Test the adapter by taking its link away for 10 s; see isolation.rst.", "",
-	  "The gates shut only if the adapter drops its packets without a link. Either the adapter "
-	  "has kept packets before, or its driver counts no bytes and no lost link was seen yet." },
 	{ "node_missing", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
 	  "{object} is not in the cluster, and its state is not known",
 	  "Check its power, console and network, then start it.", "cmrunnode {object}",
@@ -412,11 +407,6 @@ const struct problem_row problem_table[] = {
 	  "Use disks with reservations, or raise MEMBER_TIMEOUT.", "",
 	  "The node's gates shut only after the writes to this unreserved disk have ended. The "
 	  "disk was too slow for that. The remedy names the value to set." },
-	{ "isolation_needs_disk", PROBLEM_NOTICE, "package", TAKEOVER_UNAFFECTED, 0,
-	  "{part} would be reset if a disk of {object} stalled together with the network",
-	  "Keep the storage off the heartbeats' switches, or use disks with reservations.", "",
-	  "The node's gates shut only after the writes to this unreserved disk have ended. The "
-	  "disk has been fast enough so far." },
 	{ "guest_io_error", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, 0,
 	  "Guest {part} is paused on {node} by an I/O error",
 	  "Free some space on the disk's storage, or repair it. The cluster then resumes the "

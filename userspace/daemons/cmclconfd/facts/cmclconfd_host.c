@@ -10,7 +10,6 @@
 
 #include <gnutls/crypto.h>
 #include <stdlib.h>
-#include <sys/utsname.h>
 #include <time.h>
 #include <unistd.h>
 #include <conf/conf_dirs.h>
@@ -56,27 +55,6 @@ static bool port_bound(const char *table, unsigned int wanted)
 	return bound;
 }
 
-/* Adds @name with its first address in /etc/hosts, or with "". */
-static void host_add(json_t *all, const char *name)
-{
-	char *text, *rest, *line;
-	const char *found = "";
-
-	if (!*name || json_object_get(all, name))
-		return;
-	text = clconfd_slurp("/etc/hosts");
-	rest = text;
-	while (!*found && (line = strsep(&rest, "\n"))) {
-		char *at, *word, *address = strtok_r(strsep(&line, "#"), " \t\r", &at);
-
-		while (address && (word = strtok_r(NULL, " \t\r", &at)))
-			if (!strcasecmp(word, name))
-				found = address;
-	}
-	json_object_set_new(all, name, json_string(found));
-	free(text);
-}
-
 static void script_add(json_t *all, const char *script)
 {
 	char hex[17], *text;
@@ -95,28 +73,23 @@ static void script_add(json_t *all, const char *script)
 	free(text);
 }
 
-/* Facts about the hosts, scripts and ports that the configuration names. */
+/* Facts about the scripts and ports that the configuration names. */
 static json_t *configured(const struct conf *conf)
 {
-	json_t *hosts = json_object(), *scripts = json_object();
+	json_t *scripts = json_object();
 	u16 port = conf->cluster.heartbeat_port;
 
-	host_add(hosts, conf_text(conf, conf->cluster.qs.host));
-	host_add(hosts, conf_text(conf, conf->cluster.qs.addr));
 	for (u16 i = 0; i < conf->package_count; i++) {
 		const struct conf_package *package = &conf->package[i];
 		const struct conf_item *item = NULL;
 
 		script_add(scripts, conf_text(conf, package->run_script));
 		script_add(scripts, conf_text(conf, package->halt_script));
-		while ((item = conf_item_next(conf, package, item, NULL))) {
+		while ((item = conf_item_next(conf, package, item, NULL)))
 			if (conf_item_is_script(item))
 				script_add(scripts, conf_text(conf, item->value));
-			else if (!strcmp(conf_item_keyword(item), "fs_server"))
-				host_add(hosts, conf_text(conf, item->value));
-		}
 	}
-	return json_pack("{s:o, s:o, s:b, s:b}", "hosts", hosts, "scripts", scripts,
+	return json_pack("{s:o, s:b, s:b}", "scripts", scripts,
 			 "udp_bound", port_bound("udp", port) ||
 				      port_bound("udp6", port),
 			 "tcp_bound", port_bound("tcp", NET_PORT_SESSION) ||
@@ -174,11 +147,8 @@ static json_t *host_facts(const struct conf *conf)
 				  "replaced", clconfd_replaced("/proc", conf),
 				  "crash_kernel_unlimited", crash_kernel_unlimited(),
 				  "no_apt", !!access("/usr/bin/apt-get", X_OK));
-	struct utsname kernel;
 
 	json_object_set_new(facts, "firewall", firewall_faults(conf));
-	if (!uname(&kernel))
-		json_object_set_new(facts, "kernel", json_string(kernel.release));
 	if (conf)
 		json_object_update_new(facts, configured(conf));
 	return facts;

@@ -5,13 +5,6 @@
 
 #include <base/base_json.h>
 
-static void timer_validate(const char *unit)
-{
-	if (unit_is(unit, ".timer") && !strcmp(service_bus_property(unit, "Persistent"), "yes"))
-		service_finding(false, "%s has Persistent=yes, and each node knows only its own "
-				"runs: after a move the job may run once more", unit);
-}
-
 /* The guard of an enabled unit takes the place of "systemctl disable --now". */
 static void outside_report(const struct service *service, const struct family *family,
 			   const char *unit)
@@ -64,7 +57,6 @@ static void member_validate(const struct service *service, const struct family *
 	else if (!state.guarded && !state.drop_in && service_unit_is_guarded(head))
 		service_finding(false, "%s starts %s, which has no guard yet; run systemctl start "
 				"tocsin-guard", head, unit);
-	timer_validate(unit);
 	service_unit_needs_validate(&member, strict);
 	service_unit.timeouts(&member);
 	service_unit_timeout_validate(&member, false);
@@ -83,7 +75,6 @@ void service_family_validate(struct service *service)
 		return;
 	}
 	service_unit.validate(service);
-	timer_validate(head);
 	if (!service_family_read(&family, head, service->units))
 		service_finding(true, "%s: %s", head, service_bus_error());
 	head_validate(service, &family);

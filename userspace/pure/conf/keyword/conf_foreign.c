@@ -1,81 +1,65 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Keywords of Serviceguard files that are no parameters here.  What can be left
- * out without harm is left out with a warning; what the cluster would rely on is
+ * out without harm is left out in silence; what the cluster would rely on is
  * refused.  A keyword that becomes a parameter loses its row.
  */
 #include "conf_foreign.h"
 
-#define JUST_REMOVE "nothing needs to be done; remove the line to silence this"
-
 static const struct conf_topic
-lock_disk = { CONF_ERROR, CONF_UNREAD_ARBITER,
+lock_disk = { CONF_UNREAD_ARBITER,
 	"the lock lies on an empty LUN of its own, not in a volume group",
 	"instead write \"CLUSTER_LOCK_LUN /dev/disk/by-id/NAME\" below each NODE_NAME, or "
 	"\"QS_HOST NAME\" once" },
-arbitration = { CONF_WARNING, 0,
-	"left out: the wait of QS_SMART_QUORUM follows from MEMBER_TIMEOUT", JUST_REMOVE },
-optimization = { CONF_WARNING, 0, "left out: failover is as fast as MEMBER_TIMEOUT allows",
-	JUST_REMOVE },
-failure_detection = { CONF_WARNING, 0,
-	"left out: a heartbeat path that fails in either direction is down", JUST_REMOVE },
-serial_line = { CONF_ERROR, 0, "no heartbeat over serial lines",
+serial_line = { 0, "no heartbeat over serial lines",
 	"remove the line; give the nodes a second heartbeat network" },
-cluster_storage = { CONF_WARNING, 0,
-	"left out: packages name their volume groups, with vg", JUST_REMOVE },
-shared_storage = { CONF_ERROR, 0, "volume groups active on several nodes are not supported",
-	"remove the line" },
-root_disk = { CONF_WARNING, 0, "left out: the root disk is not watched", JUST_REMOVE },
-virtual_disks = { CONF_WARNING, 0, "left out: virtual disks are not moved", JUST_REMOVE };
+shared_storage = { 0, "volume groups active on several nodes are not supported",
+	"remove the line" };
 
 static const struct conf_foreign cluster_foreign[] = {
 	{ "FIRST_CLUSTER_LOCK_VG", .topic = &lock_disk },
 	{ "SECOND_CLUSTER_LOCK_VG", .topic = &lock_disk },
 	{ "FIRST_CLUSTER_LOCK_PV", .topic = &lock_disk },
 	{ "SECOND_CLUSTER_LOCK_PV", .topic = &lock_disk },
-	{ "QS_ARBITRATION_WAIT", .topic = &arbitration },
-	{ "FAILOVER_OPTIMIZATION", .topic = &optimization },
-	{ "NETWORK_FAILURE_DETECTION", .topic = &failure_detection },
+	{ "QS_ARBITRATION_WAIT", .topic = NULL },
+	{ "FAILOVER_OPTIMIZATION", .topic = NULL },
+	{ "NETWORK_FAILURE_DETECTION", .topic = NULL },
 	{ "SERIAL_DEVICE_FILE", .topic = &serial_line },
-	{ "VOLUME_GROUP", .topic = &cluster_storage },
+	{ "VOLUME_GROUP", .topic = NULL },
 	{ "OPS_VOLUME_GROUP", .topic = &shared_storage },
-	{ "ROOT_DISK_MONITOR", .topic = &root_disk },
-	{ "VCENTER_SERVER", .topic = &virtual_disks },
-	{ "ESX_HOST", .topic = &virtual_disks },
+	{ "ROOT_DISK_MONITOR", .topic = NULL },
+	{ "VCENTER_SERVER", .topic = NULL },
+	{ "ESX_HOST", .topic = NULL },
 };
 
-const struct conf_topic conf_topic_toolkit = { CONF_ERROR, CONF_UNREAD_CONTENT,
+const struct conf_topic conf_topic_toolkit = { CONF_UNREAD_CONTENT,
 	"not used: no module_name line above names their module",
 	"add it; without the module use an external_script, and give it the values as pev_ lines" };
 
-const struct conf_topic conf_topic_nfs = { CONF_ERROR, CONF_UNREAD_CONTENT,
+const struct conf_topic conf_topic_nfs = { CONF_UNREAD_CONTENT,
 	"not used: the attributes of the NFS toolkit need its module",
 	"add the line \"module_name " CONF_MODULE_NFS "\" above them" };
 
 static const struct conf_topic
-nothing,
-lan_failover = { CONF_WARNING, 0,
-	"left out: relocatable addresses always follow the node's own to a standby interface",
-	JUST_REMOVE },
-interconnect = { CONF_ERROR, 0, "an interconnect is not watched as such",
+interconnect = { 0, "an interconnect is not watched as such",
 	"write monitored_subnet" },
-resource = { CONF_ERROR, 0, "EMS resources are replaced by generic resources",
+resource = { 0, "EMS resources are replaced by generic resources",
 	"write \"generic_resource_name NAME\", and for a number \"generic_resource_up_criteria "
 	">= 10\"; a monitor then runs cmsetresource -r NAME -s up|down, or -r NAME VALUE" },
-storage = { CONF_ERROR, CONF_UNREAD_CONTENT,
+storage = { CONF_UNREAD_CONTENT,
 	"only volume groups of LVM, their file systems and NFS are moved by parameters",
 	"use vg and fs_name, or remove these lines and do it in an external_script" };
 
 static const struct conf_foreign package_foreign[] = {
-	{ "module_version", .topic = &nothing, .idle = "" },
+	{ "module_version", .topic = NULL },
 	{ "operation_sequence", .topic = &conf_topic_toolkit, .idle = "sg/" },
 	{ "TKIT_DIR", .topic = &conf_topic_toolkit },
 	{ "MAINTENANCE_FLAG", .topic = &conf_topic_toolkit },
 	{ "MONITOR_INTERVAL", .topic = &conf_topic_toolkit },
 	{ "RETRY_TIMES", .topic = &conf_topic_toolkit },
 	{ "ALERT_MAIL_ID", .topic = &conf_topic_toolkit },
-	{ "local_lan_failover_allowed", .topic = &lan_failover, .idle = "yes" },
-	{ "net_switching_enabled", .topic = &lan_failover, .idle = "yes" },
+	{ "local_lan_failover_allowed", .topic = NULL },
+	{ "net_switching_enabled", .topic = NULL },
 	{ "cluster_interconnect_subnet", .topic = &interconnect },
 	{ "resource_name", .topic = &resource },
 	{ "resource_polling_interval", .topic = &resource, .detail = true },

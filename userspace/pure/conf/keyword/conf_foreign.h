@@ -7,12 +7,10 @@
 
 /**
  * struct conf_topic - what several foreign keywords ask for together; a file gets one
- * message about it
- * @severity: CONF_ERROR: leaving it out would not be safe; CONF_WARNING: it is left out
+ * error about it
  * @unread: CONF_UNREAD_ of what cannot be judged while it is there
  */
 struct conf_topic {
-	enum conf_severity severity;
 	u8 unread;
 	const char *why;
 	const char *remedy;
@@ -21,8 +19,9 @@ struct conf_topic {
 /**
  * struct conf_foreign - a keyword of the files this format comes from that is not a
  * parameter here
+ * @topic: NULL: nothing depends on it
  * @detail: it only says how, and asks for nothing without the others of its topic
- * @idle: the line asks for nothing when its value contains this; "" fits all, NULL none
+ * @idle: the line asks for nothing when its value contains this; may be NULL
  */
 struct conf_foreign {
 	const char *name;

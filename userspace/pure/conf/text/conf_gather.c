@@ -55,10 +55,10 @@ static void list_name(struct conf_gathered *own, const char *name)
 
 void conf_gather(struct conf_parser *parser, const struct conf_foreign *foreign)
 {
-	struct conf_error error = conf_complain_start(parser, CONF_WARNING);
+	struct conf_error error = conf_complain_start(parser, CONF_ERROR);
 	struct conf_gathered *own;
 
-	if (!asks(&parser->line, foreign))
+	if (!foreign->topic || !asks(&parser->line, foreign))
 		return;
 	own = find(parser, foreign->topic);
 	if (!own->lines || (!own->asking && !foreign->detail)) {
@@ -87,20 +87,20 @@ void conf_gather_report(struct conf_parser *parser)
 	for (u8 i = 0; i < parser->gathered_count; i++) {
 		const struct conf_gathered *own = &parser->gathered[i];
 		const struct conf_topic *topic = own->topic;
-		struct conf_error error = conf_error_start(own->asking ? topic->severity :
-							   CONF_WARNING, own->place);
+		struct conf_error error = conf_error_start(CONF_ERROR, own->place);
 		struct conf_out found = conf_out_start(error.found, sizeof(error.found));
 
+		/* These lines only say how to do what the file does not ask for. */
+		if (!own->asking)
+			continue;
 		CONF_SAY(error.what, own->what);
 		if (own->lines > 1) {
 			conf_out_u64(&found, own->lines);
 			conf_out_text(&found, " lines about this: ");
 			conf_out_text(&found, own->names);
 		}
-		CONF_SAY(error.allowed, own->asking ? topic->why :
-			 "left out: it says how to do what this file does not ask for");
-		CONF_SAY(error.remedy, own->asking ? topic->remedy :
-			 "nothing needs to be done; remove the line to silence this");
+		CONF_SAY(error.allowed, topic->why);
+		CONF_SAY(error.remedy, topic->remedy);
 		conf_report_add(parser->report, &error);
 	}
 }
