@@ -32,6 +32,7 @@ static const struct service_hooks hooks[CONF_HOOKS_COUNT] = {
 	},
 	[CONF_HOOKS_REDIS] = {
 		.helper = "redis.sh",
+		.follow_s = 15,
 	},
 	[CONF_HOOKS_SOURCE_ADDRESS] = {
 		.exec = service_srcaddr_exec,

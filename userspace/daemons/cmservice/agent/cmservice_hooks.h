@@ -6,7 +6,7 @@
 #include "cmservice.h"
 
 /**
- * struct service_hooks - each member may be NULL
+ * struct service_hooks - each member is optional
  * @exec: runs an action in the place of service_child_exec(); promote does not use it
  * @validate: prints further findings with service_finding()
  * @result: returns the corrected exit @code of an action other than the periodic monitor
@@ -16,6 +16,8 @@
  *	the primary (cmservice_election.h).
  * @helper: a script in OCF_ROOT/lib/tocsin that asks the server for its position. With this hook,
  *	cmservice keeps the scores (cmservice_current.h).
+ * @follow_s: ends the notification after a promote, in which the agent would wait for its link to
+ *	the new primary; the clients wait meanwhile
  */
 struct service_hooks {
 	service_runner *exec;
@@ -25,6 +27,7 @@ struct service_hooks {
 	void (*publish)(const struct service *service);
 	u64 (*position)(const struct service *service, u64 node);
 	const char *helper;
+	unsigned int follow_s;
 };
 
 /* @service must have an agent. Return: never NULL. */

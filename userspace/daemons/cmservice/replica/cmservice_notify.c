@@ -5,6 +5,7 @@
  * has written the notice's serial number back.
  */
 #include "cmservice_election.h"
+#include "cmservice_hooks.h"
 #include "cmservice_replica.h"
 
 #include <inttypes.h>
@@ -60,11 +61,13 @@ static void plan_export(const struct service *service, const struct replica_plan
 /* notify cannot refuse anything. */
 static void notice_call(struct service *service, const struct notice *notice)
 {
+	u64 follow_ns = notice->post && notice->action == REPLICA_PROMOTE ?
+			service_hooks_of(service)->follow_s * BASE_NS_PER_S : 0;
 	struct service copy = *service;
 
 	setenv(NOTIFY "type", notice->post ? "post" : "pre", 1);
 	setenv(NOTIFY "operation", action_names[notice->action], 1);
-	if (service_agent_call(&copy, "notify", service->notify_ns, 0))
+	if (service_agent_call(&copy, "notify", follow_ns ?: service->notify_ns, 0))
 		service_log(service, "ignored: %s", copy.why);
 	unsetenv(NOTIFY "type");
 	unsetenv(NOTIFY "operation");
