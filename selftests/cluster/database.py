@@ -33,8 +33,9 @@ class Database:
         self.player, self.world = player, player.world
         self.parameters = parameters
         self.nodes = [node.name for node in self.world.nodes]
-        self.duty = dbjudge.Duty((n for n in self.nodes if f"asynchronous={n}" not in parameters),
-                                 "strict=yes" in parameters)
+        synchronous = [n for n in self.nodes if f"asynchronous={n}" not in parameters]
+        by_default = len(synchronous) >= 3 and "strict=no" not in parameters
+        self.duty = dbjudge.Duty(synchronous, "strict=yes" in parameters or by_default)
         self.client = dbclient.Client()
         self.archive = dbarchive.Archive(player, self.client)
         self.own = set()        # the rows that the operator has written by hand

@@ -19,7 +19,8 @@ class Dba:
     def steps(self):
         three = len(self.nodes) == 3
         self.arbiter = ["qs"] * (not three or self._chance(0.5))
-        parameters = (["strict=yes"] * self._chance(0.25) + ["env_PGUSER=nobody"] * self.archives +
+        strict = "strict=no" if three and self.archives else "strict=yes"
+        parameters = ([strict] * self._chance(0.25) + ["env_PGUSER=nobody"] * self.archives +
                       ["asynchronous=node3"] * (three and self._chance(0.3)))
         yield f"machines {len(self.nodes)}"
         yield " ".join(["form", *self.nodes, *self.arbiter, "timeout=3"])

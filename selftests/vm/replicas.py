@@ -121,7 +121,9 @@ class Replicas:
               f"rows were committed without {self.primary}")
 
     def _cut_replication(self):
-        """Returns when the primary has acknowledged rows that no replica has."""
+        """Returns when the primary has acknowledged rows that no replica has.  That needs a
+        database which is not strict, like one of release 0.6."""
+        self.primary.run(f"rm -f {DATA}/tocsin_strict")
         for node in self._others():
             self.lab.networks.cut(str(self.primary), str(node), ("hb0",), match="ip protocol tcp "
                                   "tcp sport 5432", both=False)

@@ -30,6 +30,8 @@ database_make() {
 	sync pg_hba.conf
 }
 
+strict_mark() { : >tocsin_strict && sync tocsin_strict .; }
+
 database_create() {
 	local options subnets said=
 
@@ -39,6 +41,7 @@ database_create() {
 	read -ra options <<<"${OCF_RESKEY_initdb_options:-}"
 	if ! { data_begin && data_make_directory && owner data_erase '' && server_find &&
 	       said=$(owner database_make "$subnets" "$bindir/initdb" "${options[@]}" 2>&1) &&
+	       { ! has_spare || owner strict_mark; } &&
 	       attribute_write -n "$me" --transient -d data && data_complete; }; then
 		job_fail "to try again" "the database could not be created in $pgdata: ${said:0:300}"
 	fi

@@ -47,9 +47,12 @@ The default rises to 1.6 times MEMBER_TIMEOUT.</longdesc>
 <content type="integer" default="15"/>
 </parameter>
 <parameter name="strict">
-<longdesc lang="en">No commit is acknowledged until a replica has it.</longdesc>
+<longdesc lang="en">
+No commit is acknowledged until a replica has it. The default is yes for a database that was created
+on three or more synchronous nodes, and still has as many.
+</longdesc>
 <shortdesc lang="en">Never commit without a replica</shortdesc>
-<content type="boolean" default="no"/>
+<content type="boolean"/>
 </parameter>
 <parameter name="asynchronous">
 <longdesc lang="en">
