@@ -45,7 +45,7 @@ DEFAULTS = {
     "ip_tickle": ("yes", "no"), "address_policy": ("when_ready", "at_once"),
     "ip_source": ("yes", "no"), "generic_resource_restart": ("unlimited", "none"),
     "isolation_timeout": ("300", "0"), "qs_smart_quorum": ("ON", "OFF"),
-    "member_timeout": ("1", "3", "4", ""),
+    "unconfined": ("no", "yes"), "member_timeout": ("1", "3", "4", ""),
 }
 UNITS = {"": 1e-6, "ms": 1e-3, "s": 1, "min": 60}
 

@@ -22,17 +22,20 @@ def has_mishaps(seed):
     return seed > 100 and 7 <= seed % 17 <= 10
 
 
-def _file(name):
-    return "; ".join(filter(None, (
-        f"file {name}.pkg package_name {name}", "recovery_policy automatic", SETTINGS.get(name),
-        f"external_script /opt/s{name[1]}", f"service_name {name}-a",
-        f"service_cmd /usr/bin/app service {name}-a", "service_restart none")))
-
-
 class Mishaps(admin.Admin):
+    def _file(self, name):
+        """Only the stop of an unconfined script has to succeed after a start that has failed."""
+        unconfined = name == "p5" and not self.world.release
+        return "; ".join(filter(None, (
+            f"file {name}.pkg package_name {name}", "recovery_policy automatic", SETTINGS.get(name),
+            "unconfined yes" * unconfined, f"external_script /opt/s{name[1]}",
+            f"service_name {name}-a", f"service_cmd /usr/bin/app service {name}-a",
+            "service_restart none")))
+
     def _set_up(self):
         yield from super()._set_up()
-        yield from (_file("p5"), _file("p6"), "node1# cmapplyconf -f -P p5.pkg -P p6.pkg")
+        yield from (self._file("p5"), self._file("p6"),
+                    "node1# cmapplyconf -f -P p5.pkg -P p6.pkg")
         # Releases before 0.5 know no recovery_policy.
         if self.world.release and self.player.last.code != 0:
             return
@@ -68,9 +71,9 @@ class Mishaps(admin.Admin):
     # -- typos --
 
     def _typo_in_new_package(self):
-        yield f"{_file('p7')}; {self.rng.choice(TYPOS)}"
+        yield f"{self._file('p7')}; {self.rng.choice(TYPOS)}"
         yield from self._give(self._fill("cmapplyconf -f [--now|--restart] -P p7.pkg"))
-        yield from self._repair("p7", _file("p7"), deletable=True)
+        yield from self._repair("p7", self._file("p7"), deletable=True)
         if self._shows("cmgetconf -p p7"):
             yield from self._delete("p7")
 
@@ -78,7 +81,7 @@ class Mishaps(admin.Admin):
         """Without --restart, most typos lie in wait for the next start."""
         others = sorted(set(self.files.packages) & set(edits.FAILOVER))
         name = self.rng.choice(others) if self.files.recovers and self._chance(0.6) else "p5"
-        correct = _file(name) if name == "p5" else self.files.step(name)
+        correct = self._file(name) if name == "p5" else self.files.step(name)
         option = self.rng.choice(("", "--now", "--restart"))
         # Only a script reads the variable, and --now can only add a service.
         typos = TYPOS[2:] if option == "--now" else TYPOS if name == "p5" else TYPOS[1:]
@@ -136,5 +139,6 @@ class Mishaps(admin.Admin):
     def _hopeless_dependant(self):
         """Its third attempt comes after 30 s."""
         yield from (f"{node}# work break start s8 1" for node in self.nodes)
-        yield from (_file("p8"), f"{self._here()}# cmapplyconf -f -P p8.pkg", "wait 40", "settle")
+        yield from (self._file("p8"), f"{self._here()}# cmapplyconf -f -P p8.pkg",
+                    "wait 40", "settle")
         yield from self._delete("p8")

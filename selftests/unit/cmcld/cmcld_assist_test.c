@@ -54,7 +54,7 @@ static struct conf *conf_make(void)
 {
 	static const char cluster[] = "CLUSTER_NAME c\nNODE_NAME n1\nNETWORK_INTERFACE eth0\n"
 				      "HEARTBEAT_IP 10.1.0.1/24\n";
-	static const char plain[] = "package_name plain\nexternal_script /bin/a\n";
+	static const char plain[] = "package_name plain\nunconfined yes\nexternal_script /bin/a\n";
 	static const char stored[] = "package_name stored\nvg vg01\n";
 	static struct conf_report report;
 	struct conf *conf = calloc(1, sizeof(*conf));

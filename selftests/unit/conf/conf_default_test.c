@@ -100,18 +100,23 @@ static void whole_timeouts_outlast_their_steps(void **state)
 	assert_true(means("", "vg a\nexternal_script /a\n" UNIT, "#run_script_timeout +4294"));
 }
 
+static void install(struct conf_case *run)
+{
+	static u8 binary[CONF_BINARY_MAX];
+	int length = conf_encode(run->conf, binary, sizeof(binary));
+
+	assert_int_equal(conf_decode(run->conf, binary, (size_t)length, NULL), 0);
+}
+
 /* What release 0.6 stored of a file with only an address: no record of the later defaults. */
 static struct conf_case *installed_by_0_6(void)
 {
-	static u8 binary[CONF_BINARY_MAX];
 	struct conf_case *run = load("", ADDRESS "monitored_subnet none\n"
 				     "failure_timeout no_timeout\n");
-	int length;
 
 	run->conf->package->recovery_policy = CONF_RECOVERY_ABSENT;
 	run->conf->package->item_count = 0;
-	length = conf_encode(run->conf, binary, sizeof(binary));
-	assert_int_equal(conf_decode(run->conf, binary, (size_t)length, NULL), 0);
+	install(run);
 	return run;
 }
 
@@ -132,6 +137,30 @@ static void printed_file_of_0_6_changes_nothing(void **state)
 	apply(run, text);
 	assert_int_equal(conf_encode(run->conf, after, sizeof(after)), length);
 	assert_memory_equal(before, after, (size_t)length);
+	case_free(run);
+}
+
+static void only_new_scripts_and_commands_are_confined(void **state)
+{
+	struct conf_case *run = load("", COMMAND "unconfined yes\n");
+
+	assert_true(means("", COMMAND, "unconfined +no"));
+	assert_true(means("", "external_pre_script /a\n", "unconfined +no"));
+	assert_false(means("", UNIT, "unconfined.*"));
+	assert_false(means("", COMMAND "run_script /a\nhalt_script /a\n", "unconfined.*"));
+	/* Release 0.6 prints the mark as a variable. */
+	assert_false(means("", COMMAND "pev_tocsin_confined yes\n", "(pev_.*|unconfined +yes)"));
+	install(run);
+	apply(run, "package_name p\n" COMMAND);
+	assert_true(has(run, "unconfined +yes"));
+	install(run);
+	apply(run, "package_name p\nunconfined no\n" COMMAND);
+	install(run);
+	assert_true(has(run, "unconfined +no"));
+	case_free(run);
+	run = installed_by_0_6();
+	apply(run, "package_name p\n" ADDRESS COMMAND);
+	assert_true(has(run, "unconfined +no"));
 	case_free(run);
 }
 
@@ -157,6 +186,7 @@ int main(void)
 		cmocka_unit_test(explicit_values_stay),
 		cmocka_unit_test(whole_timeouts_outlast_their_steps),
 		cmocka_unit_test(printed_file_of_0_6_changes_nothing),
+		cmocka_unit_test(only_new_scripts_and_commands_are_confined),
 		cmocka_unit_test(own_file_keeps_policy_and_source),
 	};
 

@@ -108,6 +108,8 @@ static inline void largest_package(struct largest_text *text, unsigned int p, in
 	say(text, "package_name %s\npackage_description %080d\n", long_name("p", p), 0);
 	for (unsigned int n = 0; n < CONF_NODES_MAX; n++)
 		say(text, "node_name %s\n", long_name("n", n));
+	/* "no" would take the place of a script. */
+	say(text, "unconfined %s\n", p ? "yes" : "no");
 	for (unsigned int i = 0; i < services; i++)
 		say(text, "service_name %s\nservice_cmd /bin/%0*d\n",
 		    long_name("s", p * CONF_SERVICES_MAX + i), p ? 1 : CONF_TEXT_MAX - 6, 0);

@@ -122,6 +122,8 @@ static const char *obstacle_of(const struct check *check, const struct conf_chan
 	    !strcmp(keyword, "ip_address") ||
 	    ((!strcmp(keyword, "address_policy") || !strcmp(keyword, "ip_source")) &&
 	     !check->was->address_count) ||
+	    (!strcmp(keyword, "unconfined") && !conf_confine_applies(check->base, check->was) &&
+	     !check->was->run_script) ||
 	    conf_storage_find(k, k->flags & CONF_STORAGE_DATA && !strcmp(k->keyword, keyword)))
 		return NULL;
 	return "adding this line needs a restart";

@@ -125,6 +125,9 @@ static int package_make(struct run *run)
 	migrate_package(&migration, run->text, out);
 	if (run->external)
 		migrate_parameter(out, "external_script", run->external);
+	/* As under the control script, unless the package's file has said "unconfined no". */
+	if (!conf_item_next(run->conf, run->package, NULL, "unconfined"))
+		migrate_parameter(out, "unconfined", "yes");
 	if (fclose(out))
 		return cmd_error("out of memory");
 	if (migration.failed || package_file_parse(run->conf, NULL, run->draft, length))

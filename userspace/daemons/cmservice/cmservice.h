@@ -50,7 +50,7 @@ struct service {
 	bool start_given, halt_given, monitor_given, trust_stop;
 	u64 notify_ns;
 	bool has_storage, stop_failed, cleaned, promotable, unit_began, starts_named;
-	bool tells_accounts, unready;
+	bool tells_accounts, unready, confined;
 	int ready_fd;
 	int pidfd;
 	u64 monitor_due_ns, monitor_misses, restarted_ns;

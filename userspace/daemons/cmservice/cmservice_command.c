@@ -5,6 +5,7 @@
  */
 #include "cmservice.h"
 
+#include <assist/assist_confine.h>
 #include <base/child_start.h>
 
 #include <signal.h>
@@ -12,9 +13,20 @@
 #include <unistd.h>
 #include <base/base_pidfd.h>
 
-static bool command_start(struct service *service)
+/* It returns only if it has failed. The probe is not confined, so that it can ask systemd. */
+static bool command_become(struct service *service)
 {
 	const char *const argv[] = { "/bin/sh", "-c", service->cmd, NULL };
+	int err = service->confined ? assist_confine(service->cgroup) : 0;
+
+	if (!err)
+		err = child_become(argv[0], argv, NULL);
+	return service_fail(service, ASSIST_CAUSE_START, "the command cannot be started: %s",
+			    strerror(-err));
+}
+
+static bool command_start(struct service *service)
+{
 	int status = -1;
 	pid_t pid;
 
@@ -31,7 +43,7 @@ static bool command_start(struct service *service)
 		return true;
 	}
 	if (pid > 0 && waitpid(pid, &status, 0) == pid && !status)
-		child_become(argv[0], argv, NULL);
+		return command_become(service);
 	return service_fail(service, ASSIST_CAUSE_START, "no process can be started");
 }
 

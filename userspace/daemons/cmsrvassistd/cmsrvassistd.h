@@ -92,6 +92,7 @@ struct assistd_process {
 	pid_t pid;		/* 0: none */
 	int pidfd;
 	bool child;
+	bool confined;		/* set before it is spawned; see assist_confine.h */
 	u64 started_ns;		/* of a service; 0: not known */
 	sd_event_source *source;
 	struct assistd_again *again;	/* a start that waits; else NULL */

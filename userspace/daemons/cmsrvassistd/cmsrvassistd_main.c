@@ -13,6 +13,7 @@
 #include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_watch.h"
 
+#include <assist/assist_confine.h>
 #include <base/base_log.h>
 #include <base/base_notify.h>
 #include <base/base_option.h>
@@ -103,6 +104,7 @@ static int prepare(struct assistd *assistd)
 	if (err < 0)
 		return err;
 	assistd_barrier_inherit(assistd);
+	assist_confine_prepare();
 	assistd_state_load(assistd);
 	assistd_sessions_recall(assistd);
 	if (pauses)

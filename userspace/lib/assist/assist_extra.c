@@ -16,21 +16,35 @@ static u16 marks_skip(const struct assist_package *package, u16 at, u16 end)
 	return at;
 }
 
-/* address_policy and ip_source may come with the first address. */
+static bool has_step(const struct assist_package *package, const char *type)
+{
+	for (u16 at = assist_step_next(package, -1); at < package->word_count; at++)
+		if (assist_step_value(package, at, type))
+			return true;
+	return false;
+}
+
+/* May the setting at @at of @large come with the first step that it is about? */
+static bool comes_with_step(const struct assist_package *small, const struct assist_package *large,
+			    u16 at)
+{
+	if (assist_step_value(large, at, ".unconfined"))
+		return !has_step(small, "cmd") && !has_step(small, "pre") &&
+		       !has_step(small, "external");
+	return !has_step(small, "address") && (assist_step_value(large, at, ".address_policy") ||
+					       assist_step_value(large, at, ".ip_source"));
+}
+
 static bool settings_match(struct assist_extra *extra, const struct assist_package *small,
 			   const struct assist_package *large)
 {
 	u16 count = assist_step_next(small, -1), end = assist_step_next(large, -1);
 	u16 due = marks_skip(small, 0, count);
-	bool has_address = false;
 
-	for (u16 at = count; at < small->word_count; at++)
-		has_address |= assist_step_value(small, at, "address") != NULL;
 	for (u16 at = 0; (at = marks_skip(large, at, end)) < end; at++) {
 		if (due < count && !strcmp(small->word[due], large->word[at]))
 			due = marks_skip(small, due + 1, count);
-		else if (!has_address && (assist_step_value(large, at, ".address_policy") ||
-					  assist_step_value(large, at, ".ip_source")))
+		else if (comes_with_step(small, large, at))
 			mark(extra, at);
 		else
 			return false;

@@ -12,7 +12,7 @@ struct assistd_down {
 	u8 pauses;			/* in this halt */
 	bool mounts_left;		/* the kernel still has one of its file systems */
 	bool script_gave_up;		/* run_script has ended the start with an exit code */
-	bool doubt;			/* and halt_script has failed after that */
+	bool doubt;			/* a failed stop is ignored if nothing is left */
 	bool storage_left;		/* a step of storage has failed */
 	bool recovers;			/* as in struct assist_head */
 	bool repeated;			/* this halt follows one that has failed */

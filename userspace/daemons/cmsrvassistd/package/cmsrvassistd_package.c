@@ -8,6 +8,7 @@
 #include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_confined.h"
 #include "cmsrvassistd_job.h"
 #include "cmsrvassistd_module.h"
 #include "cmsrvassistd_prepare.h"
@@ -213,10 +214,12 @@ static void stopped(struct assistd_package *package)
 		assistd_renew_cancel(&package->service[i]);
 		assistd_process_forget(&package->service[i]);
 	}
-	if (package->clean)
+	if (package->clean) {
 		assistd_state_remove(package);
-	else
+		assistd_confined_forget(package);
+	} else {
 		assistd_state_save(package);
+	}
 	if (phase == ASSISTD_UNDOING && !package->told)
 		report(package, ASSIST_STARTED, package->outcome);
 	if (phase == ASSISTD_HALTING && !package->told)

@@ -62,7 +62,7 @@ static int parked_spawn(struct assistd_parked *parked, char *const *argv, char *
 }
 
 void assistd_parked_add(struct assistd_package *package, u16 service, const char *cgroup,
-			char *const *argv, bool reads)
+			char *const *argv, bool reads, bool confined)
 {
 	struct assistd_parked *parked = calloc(1, sizeof(*parked));
 	char **envp;
@@ -70,7 +70,8 @@ void assistd_parked_add(struct assistd_package *package, u16 service, const char
 	if (!parked)
 		return;
 	parked->process = (struct assistd_process){
-		.package = package, .service = PKG_NOBODY, .pidfd = -1, .ended = parked_ended };
+		.package = package, .service = PKG_NOBODY, .pidfd = -1, .ended = parked_ended,
+		.confined = confined };
 	parked->gate = -1;
 	base_str_print(parked->cgroup, sizeof(parked->cgroup), "%s", cgroup);
 	parked->next = package->parked;

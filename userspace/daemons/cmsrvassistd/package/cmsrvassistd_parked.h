@@ -8,7 +8,7 @@
 
 /* @reads: the program reads the gate itself; otherwise it is executed after that. */
 void assistd_parked_add(struct assistd_package *package, u16 service, const char *cgroup,
-			char *const *argv, bool reads);
+			char *const *argv, bool reads, bool confined);
 /* Let the one in @cgroup go on as @process, which is not followed yet. False: there is none. */
 bool assistd_parked_release(struct assistd_process *process, const char *cgroup);
 /* Kill all of the package's. Their cgroups are removed when they have ended. */

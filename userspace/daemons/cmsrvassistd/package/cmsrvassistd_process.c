@@ -13,6 +13,7 @@
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_stray.h"
 
+#include <assist/assist_confine.h>
 #include <base/base.h>
 #include <base/base_log.h>
 #include <base/child_start.h>
@@ -58,9 +59,12 @@ struct task {
 	void *arg;
 	int fd;
 	const char *parked_log;		/* not NULL: @fd is a gate */
+	const char *confined_to;	/* a cgroup; NULL: it is not confined */
 };
 
 #define TASK_FD		ASSIST_HELPER_FD
+/* With this exit code a script lets another node be tried. */
+#define EXIT_ELSEWHERE	2
 
 /* In the child. */
 static void child_exec(char *const *argv, char *const *envp)
@@ -68,8 +72,8 @@ static void child_exec(char *const *argv, char *const *envp)
 	int err = -child_become(argv[0], (const char *const *)argv, (const char *const *)envp);
 
 	dprintf(2, "cmsrvassistd: %s cannot be executed: %s\n", argv[0], strerror(err));
-	/* Of a script 2 means: try another node. */
-	_exit(err == ENOMEM || err == EAGAIN || err == EMFILE || err == ENFILE ? 2 : 127);
+	_exit(err == ENOMEM || err == EAGAIN || err == EMFILE || err == ENFILE ? EXIT_ELSEWHERE :
+	      127);
 }
 
 /* The log is opened again, because earlier steps may have mounted its directory. */
@@ -90,7 +94,13 @@ static void child_park(const char *log)
 static int child_run(const void *arg)
 {
 	const struct task *task = arg;
+	int err = task->confined_to ? assist_confine(task->confined_to) : 0;
 
+	if (err) {
+		dprintf(2, "cmsrvassistd: %s cannot be confined: %s\n", task->argv[0],
+			strerror(-err));
+		return EXIT_ELSEWHERE;
+	}
 	child_clean();
 	oom_normal();
 	if (task->parked_log)
@@ -119,7 +129,7 @@ char **assistd_environment_make(const struct assistd_package *package, u16 servi
 	return assist_environment_make(&package->def, &run);
 }
 
-static int spawn(struct assistd_process *process, const char *cgroup, const struct task *task)
+static int spawn(struct assistd_process *process, const char *cgroup, struct task *task)
 {
 	int log_fd, pidfd = -1, err;
 	struct child_setup setup = {
@@ -148,6 +158,7 @@ static int spawn(struct assistd_process *process, const char *cgroup, const stru
 	}
 	setup.cgroup_fd = err;
 	setup.fd[STDOUT_FILENO] = setup.fd[STDERR_FILENO] = log_fd;
+	task->confined_to = process->confined ? cgroup : NULL;
 	pid = child_start(&setup, child_run, task);
 	close(setup.cgroup_fd);
 	close(log_fd);

@@ -3,6 +3,7 @@
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_confined.h"
 #include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_migrate.h"
 #include "cmsrvassistd_output.h"
@@ -115,6 +116,10 @@ int assistd_helper_spawn(struct assistd_package *package, u16 service, const cha
 			       package->assistd->socket_path);
 	if (assist_has_storage(&package->def, CONF_STORAGE_DATA))
 		assist_environment_add(&envp, ASSIST_DETAIL "storage=yes");
+	/* cmservice confines a command itself, after it has set the limits. */
+	process->confined = false;
+	if (assistd_is_confined(package, package->service_def[service].word))
+		assist_environment_add(&envp, ASSIST_DETAIL "confined=yes");
 	if (arrives)
 		assist_environment_add(&envp, ASSIST_MIGRATION_ATTEMPT "=%d", start->number);
 	if (package->service_def[service].scripted)

@@ -3,6 +3,7 @@
 #include "cmsrvassistd_script.h"
 #include "cmsrvassistd_author.h"
 #include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_confined.h"
 #include "cmsrvassistd_lack.h"
 #include "cmsrvassistd_module.h"
 #include "cmsrvassistd_package.h"
@@ -58,6 +59,7 @@ static enum pkg_outcome script_run(struct assistd_package *package, const char *
 	assistd_record(package, "script-begin", "script=%s verb=%s", path, verb);
 	assistd_script_look(package, path);
 	assistd_step_send(package, "%s %s", path, verb);
+	package->script.confined = assistd_is_confined(package, package->step[package->at].word);
 	return script_begin(package, argv, assistd_environment_make(package, PKG_NOBODY), -1);
 }
 
@@ -68,6 +70,7 @@ enum pkg_outcome assistd_helper_step(struct assistd_package *package, const char
 	char *argv[] = { helper, (char *)option, (char *)path, NULL };
 
 	assist_helper_path(helper, sizeof(helper));
+	package->script.confined = false;
 	return script_begin(package, argv, envp, fd);
 }
 
@@ -98,6 +101,8 @@ void assistd_script_ended(struct assistd_process *process, int status)
 	int code = status != -1 && WIFEXITED(status) ? WEXITSTATUS(status) : -1;
 	enum pkg_outcome outcome = code ? PKG_NO_RESTART : PKG_OK;
 
+	if (process->confined)
+		assistd_confined_advise(package, NULL);
 	package->down.script_code = code;
 	assistd_record(package, "script-end", "exit=%d signal=%d", code,
 		       status != -1 && WIFSIGNALED(status) ? WTERMSIG(status) : 0);
@@ -107,6 +112,11 @@ void assistd_script_ended(struct assistd_process *process, int status)
 	    package->step[package->at].module == &assistd_module_primary)
 		outcome = PKG_UNABLE;
 	assistd_footprint_end(package);
+	if (process->confined && !package->overdue && !package->cancelled) {
+		outcome = assistd_confined_ended(package, outcome);
+		if (outcome == PKG_UNABLE)
+			return;
+	}
 	assistd_package_advance(package, control_judge(package, code, outcome));
 }
 
@@ -132,7 +142,8 @@ static void script_prepare(struct assistd_package *package, const struct assistd
 
 	assistd_script_path(package, step, argv[1], cgroup);
 	assistd_author_prepare(package->assistd->event);
-	assistd_parked_add(package, PKG_NOBODY, cgroup, argv, false);
+	assistd_parked_add(package, PKG_NOBODY, cgroup, argv, false,
+			   assistd_is_confined(package, step->word));
 }
 
 static enum pkg_outcome script_up(struct assistd_package *package,
@@ -142,6 +153,7 @@ static enum pkg_outcome script_up(struct assistd_package *package,
 
 	if (!assistd_lacks_program(package, step->value)) {
 		assistd_footprint_begin(package);
+		assistd_confined_begin(package);
 		outcome = script_run(package, step->value, "start");
 	}
 	/* A run script that could not be started needs no halt script. */

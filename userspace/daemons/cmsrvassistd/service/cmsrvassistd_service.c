@@ -10,6 +10,7 @@
 #include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_blocked.h"
 #include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_confined.h"
 #include "cmsrvassistd_error.h"
 #include "cmsrvassistd_control.h"
 #include "cmsrvassistd_helper.h"
@@ -63,10 +64,12 @@ static int command_spawn(struct assistd_package *package, u16 service, const cha
 {
 	char *argv[] = { (char *)"/bin/sh", (char *)"-c", (char *)cmd, NULL };
 	char **envp = assistd_environment_make(package, service);
+	struct assistd_process *process = &package->service[service];
 	int err = -ENOMEM;
 
+	process->confined = assistd_is_confined(package, package->service_def[service].word);
 	if (envp)
-		err = assistd_process_spawn(&package->service[service], cgroup, argv, envp);
+		err = assistd_process_spawn(process, cgroup, argv, envp);
 	assist_environment_free(envp);
 	return err;
 }
@@ -147,15 +150,17 @@ static bool was_refused(const struct assistd_package *package, u16 service)
 void assistd_service_ended(struct assistd_process *process, int status)
 {
 	struct assistd_package *package = process->package;
+	const struct assistd_service *def = &package->service_def[process->service];
 	char path[ASSISTD_PATH_MAX];
 
 	if (assistd_renew_stops(process) || assistd_amend_exit(process, status))
 		return;
+	if (status && assistd_is_confined(package, def->word))
+		assistd_confined_advise(package, def->name);
 	if (package->awaited != process &&
 	    (package->phase == ASSISTD_UP || package->phase == ASSISTD_STARTING))
 		assistd_error_of_service(process, status);
-	assistd_record(package, "service-exit", "service=%s exit=%d signal=%d",
-		       package->service_def[process->service].name,
+	assistd_record(package, "service-exit", "service=%s exit=%d signal=%d", def->name,
 		       status != -1 && WIFEXITED(status) ? WEXITSTATUS(status) : -1,
 		       status != -1 && WIFSIGNALED(status) ? WTERMSIG(status) : 0);
 	status = assistd_helper_status(package, process->service, status);
@@ -171,8 +176,7 @@ void assistd_service_ended(struct assistd_process *process, int status)
 	}
 	if (package->phase != ASSISTD_UP && package->phase != ASSISTD_STARTING)
 		return;
-	if (package->service_def[process->service].scripted &&
-	    !assistd_control_read(package, process->service, NULL, NULL))
+	if (def->scripted && !assistd_control_read(package, process->service, NULL, NULL))
 		return;		/* cmhaltserv */
 	if (!assistd_helper_spares(status))
 		assistd_cgroup_kill(path);
@@ -369,7 +373,8 @@ static void service_prepare(struct assistd_package *package, const struct assist
 			      ASSIST_HELPER_FD, def->cmd) < 0)
 		return;
 	assistd_service_path(package, step->index, path, sizeof(path));
-	assistd_parked_add(package, step->index, path, argv, reads);
+	assistd_parked_add(package, step->index, path, argv, reads,
+			   assistd_is_confined(package, step->word));
 	if (reads)
 		free(argv[2]);
 }

@@ -151,6 +151,7 @@ enum conf_tag {
 	CONF_TAG_ALERT_COMMAND = 248,
 	CONF_TAG_ALERT_MAIL,
 	CONF_TAG_EMAIL,			/* never written: see conf_mail.h */
+	CONF_TAG_UNCONFINED,		/* never written: see conf_confine.h */
 	CONF_TAG_SERVICE_UNIT = 256,
 	CONF_TAG_OCF_AGENT,
 	CONF_TAG_OCF_PARAM,

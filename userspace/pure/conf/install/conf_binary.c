@@ -19,6 +19,7 @@
 #include <conf/base/conf_pool.h>
 #include <conf/check/conf_relation.h>
 #include <conf/conf_binary.h>
+#include <conf/keyword/conf_confine.h>
 #include <conf/keyword/conf_mail.h>
 #include <conf/keyword/conf_store.h>
 
@@ -141,6 +142,8 @@ static int write_record(void *arg, const struct conf_keyword *keyword,
 
 	if (keyword->tag == CONF_TAG_EMAIL)
 		return conf_mail_as_pev(write_record, arg, value);
+	if (keyword->tag == CONF_TAG_UNCONFINED)
+		return conf_confine_as_pev(write_record, arg);
 	if (is_address(keyword))
 		return write_address(writer, keyword->tag, &value->address);
 	if (!is_number(keyword))
@@ -197,6 +200,8 @@ static int add_record(void *arg, const struct conf_keyword *keyword,
 
 	if (keyword->tag == CONF_TAG_EMAIL)
 		return conf_mail_as_pev(add_record, arg, value);
+	if (keyword->tag == CONF_TAG_UNCONFINED)
+		return conf_confine_as_pev(add_record, arg);
 	if (is_address(keyword)) {
 		size->bytes += RECORD_HEAD + 2 + (value->address.family == 6 ? 16 : 4);
 		return 0;

@@ -9,7 +9,7 @@
 #include <conf/conf_service.h>
 #include <conf/conf_storage_kind.h>
 #include <conf/conf_subnet.h>
-#include <conf/keyword/conf_keyword.h>
+#include <conf/keyword/conf_confine.h>
 
 #define PART_HEAD	6
 
@@ -39,12 +39,16 @@ static u32 rest_digest(const struct conf *conf, const struct conf_package *p)
 		digest = digest_text(digest, conf_text(conf, p->service[i].cmd));
 		digest = bytes_fnv32(digest, &p->service[i].halt_timeout_ns, sizeof(u64));
 	}
+	/* Release 0.6 has to get the same digest, and sees this as the first variable. */
+	if (conf_item_next(conf, p, NULL, "unconfined"))
+		digest = digest_text(digest_text(digest, CONF_CONFINE_PEV), CONF_CONFINE_VALUE);
 	for (u8 i = 0; i < p->pev_count; i++) {
 		digest = digest_text(digest, p->pev[i].name);
 		digest = digest_text(digest, conf_text(conf, p->pev[i].value));
 	}
 	while ((item = conf_item_next(conf, p, item, NULL))) {
-		if (conf_keyword_by_tag(item->tag)->flags & CONF_AT_ONCE)
+		if (conf_keyword_by_tag(item->tag)->flags & CONF_AT_ONCE ||
+		    item->tag == CONF_TAG_UNCONFINED)
 			continue;
 		digest = bytes_fnv32(digest, &item->tag, sizeof(item->tag));
 		digest = digest_text(digest, conf_item_text(conf, item, number));

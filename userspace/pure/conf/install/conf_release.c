@@ -29,7 +29,7 @@ struct search {
 
 static bool is_known(struct search *search, u16 tag, u64 number)
 {
-	if (tag == CONF_TAG_EMAIL)
+	if (tag == CONF_TAG_EMAIL || tag == CONF_TAG_UNCONFINED)
 		return true;
 	if (tag == CONF_TAG_TYPE)
 		return number == CONF_FAILOVER;

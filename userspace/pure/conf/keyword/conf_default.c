@@ -18,6 +18,11 @@ static bool has_address(const struct conf_subject *subject)
 	return subject->package->address_count;
 }
 
+static bool may_be_confined(const struct conf_subject *subject)
+{
+	return conf_confine_applies(subject->conf, subject->package);
+}
+
 static bool service_has(const struct conf_subject *subject, const char *keyword)
 {
 	return conf_service_next(subject->conf, subject->package, subject->service, NULL, keyword);
@@ -74,6 +79,7 @@ static const struct rule {
 	{ CONF_TAG_FAILURE_TIMEOUT, .number = 600 * S },
 	{ CONF_TAG_RUN_TIMEOUT, .compute = conf_default_run_ns, .flags = DERIVED },
 	{ CONF_TAG_HALT_TIMEOUT, .compute = conf_default_halt_ns, .flags = DERIVED },
+	{ CONF_TAG_UNCONFINED, .applies = may_be_confined, .flags = KEPT, .unrecorded = YES },
 	{ CONF_TAG_IP_TICKLE, .number = YES, .applies = has_address },
 	{ CONF_TAG_ADDRESS_POLICY, .number = WHEN_READY, .applies = has_address },
 	{ CONF_TAG_IP_SOURCE, .number = YES, .applies = has_address, .flags = KEPT },

@@ -232,6 +232,8 @@ static const struct conf_keyword package_table[] = {
 	  .most = CONF_SCRIPTS_MAX, .step = "external" },
 	{ "script_leaves", CONF_TAG_SCRIPT_LEAVES, CONF_SCOPE_PACKAGE, CONF_KIND_SERVICE,
 	  CONF_REPEAT | CONF_ITEM, .max = 255, .most = CONF_PKG_ITEMS_MAX },
+	{ "unconfined", CONF_TAG_UNCONFINED, CONF_SCOPE_PACKAGE, CONF_KIND_YES_NO,
+	  CONF_ITEM | CONF_SPARSE, .usual = 1 },
 	{ "drbd_resource", CONF_TAG_DRBD_RESOURCE, CONF_SCOPE_PACKAGE, CONF_KIND_NAME,
 	  CONF_REPEAT | CONF_LIST | CONF_ITEM, .max = CONF_DRBD_NAME_MAX, .most = 1 },
 	{ "raid_device", CONF_TAG_RAID_DEVICE, CONF_SCOPE_PACKAGE, CONF_KIND_PATH,

@@ -321,6 +321,10 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_SCRIPT_LEAVES] = {
 		"A mount or an address that a script or module adds, and that may stay after a "
 		"halt. A directory includes the mounts below it." },
+	[CONF_TAG_UNCONFINED] = {
+		"Lets the package's scripts and commands reach systemd, D-Bus and the container "
+		"engines. The cluster can neither guard nor check what they start there. "
+		"run_script implies it." },
 	[CONF_TAG_DRBD_RESOURCE] = {
 		"A DRBD resource that is Primary on the package's node and Secondary on its other "
 		"node. The package's vg or fs_name lies on it. A node with a stale disk does not "

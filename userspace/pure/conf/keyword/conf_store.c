@@ -2,6 +2,7 @@
 #include "conf_store.h"
 #include "conf_fence_store.h"
 #include "conf_mail.h"
+#include "conf_confine.h"
 #include "conf_placing.h"
 #include <conf/base/conf_pool.h>
 #include <conf/conf_address.h>
@@ -527,6 +528,8 @@ int conf_store(struct conf_cursor *cursor, const struct conf_keyword *keyword,
 		((struct conf_package *)cursor->at[CONF_SCOPE_PACKAGE])->place = place;
 	if (conf_mail_is(keyword, value))
 		return conf_mail_add(cursor, keyword, value);
+	if (conf_confine_is(keyword, value))
+		return conf_confine_add(cursor, place);
 	if (keyword->flags & CONF_ITEM)
 		return conf_item_add(cursor, keyword, value, place);
 	if (keyword->flags & CONF_LIST)
