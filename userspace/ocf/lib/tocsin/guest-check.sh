@@ -4,7 +4,7 @@
 
 is_direct() { [ "$1" = none ] || [ "$1" = directsync ]; }
 
-is_on_root() { [ "$(stat -Lc %d "$1")" = "$(stat -c %d /)" ]; }
+is_local() { stat -f -c %T -- "$1" | grep -qxE 'ext.*|xfs|btrfs|zfs|overlayfs|tmpfs'; }
 
 # The package's own storage is not there before its start, and never is the root file system.
 device_check() {
@@ -17,10 +17,10 @@ device_check() {
 	if [ "$type" = block ] && [ -z "$TOCSIN_STORAGE" ]; then
 		echo "disk $from is not known to be shared, and is not held; add a line vg or pv"
 	elif [ "$type" = file ] && [ -e "$from" ] && ! is_shared "$from" &&
-		{ [ -z "$TOCSIN_STORAGE" ] || is_on_root "$from"; }
+		{ [ -z "$TOCSIN_STORAGE" ] || [ "$(stat -Lc %d "$from")" = "$(stat -c %d /)" ]; }
 	then
 		# The next node would boot its own copy, without the guest's writes.
-		! is_on_root "$from" || [ -z "$(peers)" ] || printf 'hazard: '
+		! is_local "$from" || [ -z "$(peers)" ] || printf 'hazard: '
 		echo "disk $from is not shared; put it on NFS, a LUN or a volume of the package"
 	elif [ "$type" = file ] && findmnt -n -T "$from" -t nfs -o OPTIONS |
 		grep -q 'vers=3.*local_lock=\(none\|flock\)'
