@@ -78,17 +78,15 @@ class Changes:
 
     def test_cmcld_behind(self):
         """what a running cmcld of the first release does not know is refused, with its node"""
-        self.created()
+        first = "ISOLATION_TIMEOUT 0\nQS_SMART_QUORUM off\n"
+        self.good(self.n1, "cmapplyconf", "-f", "-C", self.cluster(extra=first))
         behind = "nothing was changed: node n2: its running cmcld is too old"
         with released_cmcld(self.n2):
-            self.good(self.n1, "cmapplyconf", "-f", "-P", self.package("web"))
-            for line in "fail_fast_limit 5", "package_type multi_node":
-                path = self.file("new.conf", f"package_name new\n{line}\n"
-                                 "service_name s\nservice_cmd /bin/true\n")
-                self.bad(self.n1, [behind, line.split()[0]], "cmapplyconf", "-f", "-P", path)
+            self.good(self.n1, "cmapplyconf", "-f", "--set", "AUTO_START_TIMEOUT=1min")
+            self.bad(self.n1, [behind, "failure_timeout"], "cmapplyconf", "-f", "-P",
+                     self.package("web"))
             self.bad(self.n1, [behind], "cmapplyconf", "-f", "-C",
-                     self.cluster(extra="MEMBER_TIMEOUT 2s\n"))
-            self.bad(self.n1, [behind], "cmdeleteconf", "-f", "-p", "web")
+                     self.cluster(extra=first + "MEMBER_TIMEOUT 2s\n"))
             self.bad(self.n1, ["nothing was changed: node n2: its release is too old"],
                      "cmkeygen", "-r")
         assert all(list(keys(node)) == ["key"] for node in self.net.nodes)
