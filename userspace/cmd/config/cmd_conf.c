@@ -148,6 +148,7 @@ static int parse_files(struct cmd_conf *run)
 	int code = CMD_OK;
 
 	run->report->file = run->file;
+	run->conf->saved_earlier = run->saved_earlier;
 	if (run->cluster_file && parse_file(run, run->cluster_file, 0)) {
 		run->conf->cluster.unread = CONF_UNREAD_ALL;
 		code = CMD_FAILED;

@@ -33,6 +33,7 @@
  * @now: --now; @named: its operands, up to a NULL; @taking_back: this run undoes one that failed
  * @before: the generation to which an undo of this change returns; with @undo, this one does
  * @returning: @conf was installed before, so its hazards are tolerated
+ * @saved_earlier: as in struct conf
  * @declined: the user has said no; @installed: the change is made
  */
 struct cmd_conf {
@@ -62,7 +63,7 @@ struct cmd_conf {
 	int (*compose)(struct cmd_conf *run);
 	void *arg;
 	u64 expected, before;
-	bool restart, undo, returning;
+	bool restart, undo, returning, saved_earlier;
 	bool now, taking_back;
 	char **named;
 	bool declined, installed;

@@ -9,10 +9,14 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <base/base_save.h>
 #include <base/child.h>
 
 #define SAVED_TAPES	"tapes.ascii"
 #define SAVED_PACKAGES	"packages"
+/* Releases before 0.7 wrote no such file, and had other defaults. */
+#define SAVED_FORMAT	"format"
+#define FORMAT		"2\n"
 #define TAR_NS		(300 * BASE_NS_PER_S)
 
 static const char *below(const char *directory, const char *name, char path[BASE_PATH_MAX])
@@ -73,6 +77,15 @@ static int scripts_save(const struct conf *conf, const char *directory, unsigned
 	return code ? cmd_error("%s: %s", archive, code < 0 ? strerror(-code) : tar.said) : CMD_OK;
 }
 
+static int format_save(const char *directory)
+{
+	char path[BASE_PATH_MAX];
+	int err = base_file_save(below(directory, SAVED_FORMAT, path), FORMAT, strlen(FORMAT), 0600,
+				 false);
+
+	return err ? cmd_error("%s: %s", path, strerror(-err)) : CMD_OK;
+}
+
 static int publish(const char *temporary, const char *directory)
 {
 	int fd = open(temporary, O_RDONLY | O_CLOEXEC), code = CMD_OK;
@@ -98,7 +111,7 @@ int cmd_conf_save(const struct conf *conf, const char *directory)
 	if (cmd_conf_write_packages(conf, below(temporary, SAVED_PACKAGES, path)) ||
 	    cmd_conf_write_tapes(conf, below(temporary, SAVED_TAPES, path)) ||
 	    scripts_save(conf, temporary, &scripts) ||
-	    cmd_conf_pgconf_save(conf, temporary) ||
+	    cmd_conf_pgconf_save(conf, temporary) || format_save(temporary) ||
 	    cmd_conf_write(conf, NULL, below(temporary, CMD_SAVED_CLUSTER, path)) ||
 	    publish(temporary, directory)) {
 		cmd_conf_directory_remove(temporary);
@@ -193,6 +206,7 @@ int cmd_conf_restore(struct cmd_conf *run, const char *directory, bool force)
 		   files_walk(run, directory, stray_file_warn);
 
 	run->returning = true;
+	run->saved_earlier = access(below(directory, SAVED_FORMAT, absolute), F_OK) != 0;
 	run->cluster_file = below(directory, CMD_SAVED_CLUSTER, cluster);
 	run->tape_file = below(directory, SAVED_TAPES, tapes);
 	/* Applying the files leaves the working directory. */

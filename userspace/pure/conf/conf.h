@@ -376,6 +376,7 @@ struct conf {
 	struct conf_tape tape[CONF_TAPES_MAX];
 	u16 package_count;
 	struct conf_package package[CONF_PACKAGES_MAX + 1];	/* the last: scratch */
+	bool saved_earlier;	/* the files are from cmgetconf --save of a release before 0.7 */
 	bool pool_full;		/* a text did not fit: conf_check() refuses it */
 	bool item_full;		/* the same */
 	u32 pool_used;

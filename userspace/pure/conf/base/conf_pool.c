@@ -28,6 +28,7 @@ void conf_init(struct conf *conf)
 	conf->tape_count = 0;
 	conf->pool[0] = '\0';
 	conf->pool_used = 1;
+	conf->saved_earlier = false;
 	conf->pool_full = false;
 	conf->item_used = 0;
 	conf->item_full = false;

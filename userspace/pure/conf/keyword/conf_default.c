@@ -223,6 +223,17 @@ static void subnets_monitor(struct conf_cursor *cursor, const struct conf_packag
 	}
 }
 
+/*
+ * Has an earlier release printed this file for cmgetconf --save? It then lacks just what had no
+ * record. People add files of their own to that directory, but without the lines that it prints in
+ * every file.
+ */
+static bool is_saved_earlier(const struct conf_subject *subject, const struct conf_place *given)
+{
+	return subject->conf->saved_earlier &&
+	       given[subject->package ? CONF_TAG_LOG_LEVEL : CONF_TAG_QS_POLLING].line;
+}
+
 int conf_default_fill(struct conf_cursor *cursor, enum conf_scope scope,
 		      const struct conf_place *given)
 {
@@ -230,7 +241,7 @@ int conf_default_fill(struct conf_cursor *cursor, enum conf_scope scope,
 	struct conf_subject subject = { cursor->conf, package, 0 };
 	int err = 0;
 
-	if (!cursor->at[scope])
+	if (!cursor->at[scope] || is_saved_earlier(&subject, given))
 		return 0;
 	if (scope == CONF_SCOPE_SERVICE)
 		subject.service = package->service_count - 1;
