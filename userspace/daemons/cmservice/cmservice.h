@@ -210,6 +210,8 @@ bool service_engine_remains(struct service *service);
 bool service_engine_project_remains(struct service *service);
 /* Is its container known to have a restart policy? */
 bool service_engine_restarts(const struct service *service);
+/* The restart policy that the engine has for this container; NULL: none. */
+const char *service_engine_policy(const char *engine, const char *name);
 /* Return: the result @code of an agent's @action, corrected by what the container's engine says. */
 int service_engine_result(const struct service *service, const char *action, int code);
 int service_engine_project_result(const struct service *service, const char *action, int code);

@@ -53,6 +53,23 @@ bool service_container_started(const char *unit)
 	return containers.engine[0];
 }
 
+static void names_find(const char *unit, struct containers *containers)
+{
+	service_bus_commands(unit, "ExecStart", names_take, containers);
+	service_bus_commands(unit, "ExecStop", names_take, containers);
+}
+
+bool service_container_restarts(const char *unit)
+{
+	struct containers containers = { .count = 0 };
+
+	names_find(unit, &containers);
+	for (unsigned int i = 0; i < containers.count; i++)
+		if (service_engine_policy(containers.engine, containers.name[i]))
+			return true;
+	return false;
+}
+
 /* Without a name only an engine that does not answer is a finding. */
 enum service_sight service_container_look(struct service *service)
 {
@@ -62,8 +79,7 @@ enum service_sight service_container_look(struct service *service)
 
 	if (found != SERVICE_GONE)
 		return found;
-	service_bus_commands(service->unit, "ExecStart", names_take, &containers);
-	service_bus_commands(service->unit, "ExecStop", names_take, &containers);
+	names_find(service->unit, &containers);
 	if (!containers.engine[0])
 		return SERVICE_GONE;
 	do

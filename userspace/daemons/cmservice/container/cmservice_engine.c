@@ -9,6 +9,7 @@
  */
 #include "cmservice_ask.h"
 #include "cmservice_compose.h"
+#include "cmservice_unit.h"
 
 #include <glob.h>
 #include <inttypes.h>
@@ -194,7 +195,7 @@ int service_engine_result(const struct service *service, const char *action, int
 
 /* ---- restart policies that the package file does not show ---- */
 
-static const char *policy_of(const char *engine, const char *name)
+const char *service_engine_policy(const char *engine, const char *name)
 {
 	char *text = output_of(ARGV(engine, "container", "inspect", "--format",
 				    "--restart {{.HostConfig.RestartPolicy.Name}}", "--", name));
@@ -212,7 +213,7 @@ static char *commands_of(const char *unit)
 
 static void existing_check(const char *engine, const char *name)
 {
-	const char *policy = policy_of(engine, name);
+	const char *policy = service_engine_policy(engine, name);
 
 	if (policy)
 		service_hazard(true, "container %s has the restart policy %s, which can start it "
@@ -265,7 +266,7 @@ static bool composed_restarts(const char *engine)
 	bool restarts = false;
 
 	for (char *rest = text; rest && *rest && !restarts; )
-		restarts = policy_of(engine, strsep(&rest, "\n"));
+		restarts = service_engine_policy(engine, strsep(&rest, "\n"));
 	free(text);
 	return restarts;
 }
@@ -281,7 +282,7 @@ static bool unit_restarts(const char *unit)
 		if (command.verb == CONF_CONTAINER_COMPOSE)
 			restarts = composed_restarts(command.engine);
 		else if (command.verb == CONF_CONTAINER_START)
-			restarts = policy_of(command.engine, command.last);
+			restarts = service_engine_policy(command.engine, command.last);
 		else
 			restarts = command.policy;
 	}
@@ -295,9 +296,9 @@ bool service_engine_restarts(const struct service *service)
 	struct compose compose;
 
 	if (service->unit)
-		return unit_restarts(service->unit);
+		return unit_restarts(service->unit) || service_container_restarts(service->unit);
 	if (service_compose_find(service, &compose))
 		return composed_restarts("docker");
 	return engine && (conf_container_policy(parameter("OCF_RESKEY_run_opts") ?: "") ||
-			  policy_of(engine, name_of(service, engine)));
+			  service_engine_policy(engine, name_of(service, engine)));
 }

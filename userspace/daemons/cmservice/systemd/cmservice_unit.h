@@ -102,6 +102,8 @@ void service_unit_kill(struct service *service);
 
 /* cmservice_container.c: service_engine_look() for the containers that the unit names */
 enum service_sight service_container_look(struct service *service);
+/* Has one of them a restart policy? */
+bool service_container_restarts(const char *unit);
 /* Does its ExecStart call docker or podman? */
 bool service_container_started(const char *unit);
 
