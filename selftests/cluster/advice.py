@@ -7,7 +7,7 @@ COMMAND = re.compile(
     r"\b(cm(?:run|halt|mod|move|apply|vgchange|keygen|deploy)[a-z]*)\b(?!:)"
     rf"((?: (?:-m o(?:n|ff)|-[ac] [enry]|-[CP] [\w.]+\w|--?[a-z][a-z-]*|{NAME})\b)*)"
     r"(?: on (node\d))?")
-STOP = re.compile(r"run (systemctl stop \S+|\S+/cmservice --sweep \S+) on (node\d)")
+STOP = re.compile(r"run (\S+/cmservice --sweep \S+) on (node\d)")
 WITHOUT_OPERAND = ("cmruncl", "cmhaltcl", "cmrunnode", "cmhaltnode", "cmapplyconf", "cmkeygen")
 
 

@@ -17,7 +17,6 @@
 #include <assist/assist.h>
 #include <assist/assist_path.h>
 #include <conf/conf_dirs.h>
-#include <conf/conf_service.h>
 #include <pkg/pkg_cause.h>
 
 /* A service that ends so soon, and well, has put itself into the background. */
@@ -261,33 +260,25 @@ static const char *location_words(const struct sentence *s, u16 other)
 	return "";
 }
 
-static void say_stop(const struct sentence *s, u16 service)
+/* Not "systemctl stop", which leaves the container of a unit that is inactive. */
+static void say_stop(const struct sentence *s)
 {
-	const struct conf_item *unit = service >= s->package->service_count ? NULL :
-		conf_service_next(s->conf, s->package, (u8)service, NULL, "service_unit");
-	const char *name = unit ? conf_text(s->conf, unit->value) : NULL;
-
-	/* A shell would remove the backslashes of an escaped name. */
-	if (name && !strchr(name, '\\'))
-		say(s, "systemctl stop %s", name);
-	else
-		say(s, CONF_DIR_LIBEXEC "/cmservice --sweep " ASSIST_STATE_DIR "/%s"
-		    ASSIST_FOUND_SUFFIX, s->package->name);
+	say(s, CONF_DIR_LIBEXEC "/cmservice --sweep " ASSIST_STATE_DIR "/%s" ASSIST_FOUND_SUFFIX,
+	    s->package->name);
 }
 
-void cmcld_why_stop_command(const struct conf *conf, u16 package, u16 service,
-			    char text[CMCLD_WHY_MAX])
+void cmcld_why_stop_command(const struct conf *conf, u16 package, char text[CMCLD_WHY_MAX])
 {
 	const struct sentence s = begin(conf, package, NULL, text);
 
-	say_stop(&s, service);
+	say_stop(&s);
 }
 
 static void say_active(const struct sentence *s, u16 service, const char *node)
 {
 	say(s, "service %s is active on %s outside the cluster: run ",
 	    service < s->package->service_count ? s->package->service[service].name : "?", node);
-	say_stop(s, service);
+	say_stop(s);
 	say(s, " on %s", node);
 }
 

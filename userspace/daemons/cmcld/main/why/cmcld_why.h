@@ -33,8 +33,7 @@ int cmcld_why_code(enum pkg_result result);
 void cmcld_why_result(const struct conf *conf, const struct pkg_action *action,
 		      char text[CMCLD_WHY_MAX]);
 
-/* The command that stops a service that was found active outside the cluster. */
-void cmcld_why_stop_command(const struct conf *conf, u16 package, u16 service,
-			    char text[CMCLD_WHY_MAX]);
+/* The command that stops what was found active outside the cluster. */
+void cmcld_why_stop_command(const struct conf *conf, u16 package, char text[CMCLD_WHY_MAX]);
 
 #endif

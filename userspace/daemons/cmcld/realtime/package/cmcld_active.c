@@ -18,7 +18,7 @@ void cmcld_active_log(const struct cmcld *cmcld, u16 package, const struct pkg_o
 		return;
 	cmcld_why_obstacle(cmcld->conf, package, now, text);
 	cmcld_log(LOG_WARNING, "Package %s: %s", own->name, text);
-	cmcld_why_stop_command(cmcld->conf, package, now->other, text);
+	cmcld_why_stop_command(cmcld->conf, package, text);
 	cmcld_event("outside-found", "package=%s peer=%s service=%s command=\"%s\"", own->name,
 		    cmcld_node_name(cmcld, now->node),
 		    now->other < own->service_count ? own->service[now->other].name : "-", text);
