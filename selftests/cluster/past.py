@@ -157,6 +157,12 @@ class Past:
                 if run.kind == "service" and
                 self.done(f"^{outage.source}# .*work kill {run.name}$", run.last, run.last + 0.3)}
 
+    def began_with_halt_of_all(self, outage):
+        """The halt of the last member counts as cmhaltcl, which begins no outage."""
+        return all(self.done(f"^{name}# .*(cmhaltnode|systemctl reboot)",
+                             outage.down - SLACK_S, outage.down + SLACK_S)
+                   for name in self.machines)
+
     def accident(self, outage):
         """The cause of an outage that nobody can have asked for, or None."""
         down = outage.down

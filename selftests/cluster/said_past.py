@@ -65,7 +65,8 @@ def _length(past, part, down, up, earlier_s):
                  key=lambda outage: abs(outage.up - up), default=None)
     if (outage and abs(outage.up - up) < SLACK_S and down < outage.up and
             not past.removals(outage.package, outage.down - SLACK_S, up) and
-            not past.done(f"{DELAYS}|cmhaltcl", outage.down - SLACK_S, up)):
+            not past.done(f"{DELAYS}|cmhaltcl", outage.down - SLACK_S, up) and
+            not past.began_with_halt_of_all(outage)):
         yield (said + error + earlier_s(outage) + SLACK_S >= outage.up - outage.down,
                f"the outage is given as {said:.1f} s +- {error:.1f} s, but {past.words(outage)}")
 
