@@ -41,7 +41,7 @@ static const struct {
 	{ "sg/acp", "Users who may administer the package",
 	  { "user_" } },
 	{ "sg/pev", "Variables for scripts and services",
-	  { "pev_", "secret" } },
+	  { "pev_" } },
 	{ "sg/pr_cntl", "No keywords: disks are reserved without it (reservations.rst)",
 	  { NULL } },
 };
