@@ -153,8 +153,8 @@ bool service_cgroup_limit(struct service *service);
 /* Kill a cgroup, or the service's own from outside, and wait until it is empty. */
 bool service_cgroup_kill(struct service *service, const char *cgroup);
 bool service_cgroup_end(struct service *service);
-/* The same for a cgroup as systemd names it. */
-bool service_cgroup_kill_named(struct service *service, const char *name);
+/* Send SIGTERM to the processes that a stop has left, and wait for them until @until_ns. */
+void service_cgroup_term(const char *cgroup, u64 until_ns);
 /* Does the service's own cgroup have a process beside this one? */
 bool service_cgroup_has_others(const struct service *service);
 

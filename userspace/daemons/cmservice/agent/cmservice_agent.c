@@ -266,8 +266,11 @@ static bool failure_is_harmless(const struct service *service)
 
 static bool stop_and_kill(struct service *service, const char *cgroup)
 {
+	u64 end_ns = base_clock_ns() + service->halt_ns;
 	bool stopped = stop_once(service);
 
+	if (stopped)
+		service_cgroup_term(cgroup, end_ns);
 	return service_cgroup_kill(service, cgroup) &&
 	       (stopped || stop_once(service) || failure_is_harmless(service));
 }

@@ -2,10 +2,12 @@
 /* The service's cgroup: its limits, and its end. */
 #include "cmservice.h"
 
+#include <assist/assist_cgroup.h>
 #include <assist/assist_tag.h>
 
 #include <fcntl.h>
 #include <inttypes.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -68,6 +70,16 @@ static bool is_empty(const char *cgroup)
 	return empty;
 }
 
+void service_cgroup_term(const char *cgroup, u64 until_ns)
+{
+	if (!cgroup || is_empty(cgroup))
+		return;
+	assist_cgroup_signal(cgroup, SIGTERM);
+	assist_cgroup_signal(cgroup, SIGCONT);
+	while (!is_empty(cgroup) && base_clock_ns() < until_ns)
+		service_wait(-1, base_clock_ns() + 5 * BASE_NS_PER_MS);
+}
+
 bool service_cgroup_kill(struct service *service, const char *cgroup)
 {
 	u64 end_ns = base_clock_ns() + SERVICE_KILL_NS;
@@ -86,14 +98,6 @@ bool service_cgroup_kill(struct service *service, const char *cgroup)
 bool service_cgroup_end(struct service *service)
 {
 	return service_cgroup_kill(service, service->cgroup);
-}
-
-bool service_cgroup_kill_named(struct service *service, const char *name)
-{
-	char path[BASE_PATH_MAX];
-
-	base_str_print(path, sizeof(path), "%s%s", assist_cgroup_root(), name);
-	return service_cgroup_kill(service, path);
 }
 
 bool service_cgroup_has_others(const struct service *service)

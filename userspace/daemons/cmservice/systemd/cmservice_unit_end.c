@@ -15,6 +15,8 @@
 /* After a crash systemd runs ExecStop before the halt begins. */
 #define OUTPUT_BEFORE_NS	(5 * BASE_NS_PER_S)
 
+static u64 stop_began_ns;
+
 enum stop_result {
 	STOP_SUCCEEDED,		/* or the unit has no ExecStop */
 	STOP_NOT_SEEN,
@@ -194,12 +196,22 @@ static bool stop_repeat(struct service *service, struct unit_state *state, struc
 	return true;
 }
 
-/* A stopped unit keeps processes with KillMode=process. */
+/*
+ * End the processes that a stopped unit keeps with KillMode=process, such as the daemon of an init
+ * script that is still saving its data. Those of a unit that has crashed get no more time.
+ */
 static bool processes_end(struct service *service)
 {
 	const char *group = service_bus_property(service->unit, "ControlGroup");
+	char cgroup[BASE_PATH_MAX];
 
-	return strlen(group) < 2 || service_cgroup_kill_named(service, group);
+	if (strlen(group) < 2)
+		return true;
+	base_str_print(cgroup, sizeof(cgroup), "%s%s", assist_cgroup_root(), group);
+	if (service_unit_marked(service->unit, UNIT_STOP_ASKED) ||
+	    !strcmp(service_bus_property(service->unit, "Result"), "success"))
+		service_cgroup_term(cgroup, stop_began_ns + service->halt_ns);
+	return service_cgroup_kill(service, cgroup);
 }
 
 /* A command as a probe may check something that outlasts the service, such as a file. */
@@ -242,6 +254,7 @@ static bool is_gone(struct service *service, const struct stop *stop, bool late)
 
 void service_stop_begin(const struct service *service)
 {
+	stop_began_ns = base_clock_ns();
 	service_bus_remember(false);
 	service_freeze_end(service);
 	service_output_begin(OUTPUT_BEFORE_NS);

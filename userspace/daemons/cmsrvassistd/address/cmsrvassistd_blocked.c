@@ -51,7 +51,7 @@ static void cgroup_add(void *arg, u64 id)
 
 static bool cgroup_tree_add(const char *path, void *server)
 {
-	assistd_cgroup_ids(path, cgroup_add, server);
+	assist_cgroup_ids(path, cgroup_add, server);
 	return true;
 }
 

@@ -29,7 +29,7 @@ static void cgroup_add(void *cgroups, u64 id)
 
 static bool tree_add(const char *cgroup, void *cgroups)
 {
-	assistd_cgroup_ids(cgroup, cgroup_add, cgroups);
+	assist_cgroup_ids(cgroup, cgroup_add, cgroups);
 	return true;
 }
 

@@ -6,23 +6,17 @@
 
 #include "cmsrvassistd.h"
 
+#include <assist/assist_cgroup.h>
+
 int assistd_cgroup_base(char *out, size_t size);
 /* Where the unified hierarchy is mounted. */
 int assistd_cgroup_mount(char *out, size_t size);
-/* All processes of a cgroup into another. */
-void assistd_cgroup_move(const char *from, const char *to);
 void assistd_cgroup_path(const struct assistd_package *package, const char *part,
 			 char *out, size_t size);
 /* What is left of an earlier one is removed; -EEXIST: it is not empty. */
 int assistd_cgroup_make(const char *path);
 void assistd_cgroup_kill(const char *path);
-void assistd_cgroup_signal(const char *path, int signal);
 bool assistd_cgroup_empty(const char *path);
-bool assistd_cgroup_holds(const char *path, pid_t pid);
-/* Visits the id of each cgroup, as sockets report it. */
-void assistd_cgroup_ids(const char *path, void (*take)(void *arg, u64 id), void *arg);
-void assistd_cgroup_processes(const char *path, void (*take)(void *arg, pid_t pid), void *arg);
-void assistd_cgroup_remove(const char *path);
 /* Open file that polls EPOLLPRI when the cgroup becomes empty; -errno. */
 int assistd_cgroup_watch(const char *path);
 /* Look at that file; this also has it poll again. */

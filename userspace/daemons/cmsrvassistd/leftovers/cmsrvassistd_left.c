@@ -26,7 +26,7 @@ static enum pkg_outcome left_down(struct assistd_package *package,
 		return assistd_cgroup_empty(path) ? PKG_OK : PKG_TIMEOUT;
 	outcome = assistd_wait_empty(package, path);
 	if (outcome == PKG_OK)
-		assistd_cgroup_remove(path);
+		assist_cgroup_remove(path);
 	return outcome;
 }
 

@@ -187,7 +187,7 @@ void assistd_inspection_cancel(struct assistd_package *package)
 	package->inspection = NULL;
 	sd_event_source_disable_unref(inspection->deadline);
 	assistd_cgroup_kill(inspection->cgroup);
-	assistd_cgroup_remove(inspection->cgroup);
+	assist_cgroup_remove(inspection->cgroup);
 	assistd_process_forget(&inspection->process);
 	close(inspection->fd);
 	free(inspection);

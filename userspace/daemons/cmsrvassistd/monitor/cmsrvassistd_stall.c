@@ -126,7 +126,7 @@ void assistd_stall_end(struct assistd_package *package)
 	close(stall->fd);
 	free(stall);
 	assistd_batch_path(package, all, sizeof(all));
-	assistd_cgroup_remove(all);
+	assist_cgroup_remove(all);
 }
 
 /* Somebody has killed it. The next review starts another. */
@@ -184,7 +184,7 @@ static int review(sd_event_source *source, u64 usec, void *data)
 		} else if (p->phase == ASSISTD_IDLE) {
 			/* Its listener was still alive when the halt ended. */
 			assistd_batch_path(p, all, sizeof(all));
-			assistd_cgroup_remove(all);
+			assist_cgroup_remove(all);
 		}
 	}
 	if (!any || sd_event_source_set_time_relative(source, REVIEW_US) < 0 ||

@@ -18,6 +18,7 @@ struct assistd_down {
 	bool repeated;			/* this halt follows one that has failed */
 	u32 commanded;			/* bit: cmrestartpkg -s failed to stop it; not up since */
 	enum pkg_sight sight;
+	enum pkg_outcome after_wait;	/* of the step that waits for an empty cgroup */
 	char doing[240];		/* the last STEP */
 	char error[400];		/* see assistd_error_set() */
 	const char *batch_failed;	/* what the step's first job that failed is about */

@@ -64,7 +64,7 @@ void assistd_errand_kill(struct assistd_errand *errand)
 	if (!errand->cgroup[0])
 		return;
 	assistd_cgroup_kill(errand->cgroup);
-	assistd_cgroup_remove(errand->cgroup);
+	assist_cgroup_remove(errand->cgroup);
 }
 
 void assistd_errand_free(struct assistd_errand **list, struct assistd_errand *errand)

@@ -25,9 +25,9 @@ void assistd_package_forget(struct assistd_package *package)
 	    assistd_package_lives(package))
 		return;
 	assistd_cgroup_path(package, NULL, path, sizeof(path));
-	assistd_cgroup_remove(path);
+	assist_cgroup_remove(path);
 	assistd_batch_path(package, path, sizeof(path));
-	assistd_cgroup_remove(path);
+	assist_cgroup_remove(path);
 	assistd_state_remove(package);
 	/* For an idle package this step only ends the watch of its storage. */
 	assistd_module_monitor.up(package, NULL);

@@ -101,7 +101,7 @@ static void job_clean(struct assistd_job *job)
 {
 	talk_end(job);
 	job->deadline = sd_event_source_disable_unref(job->deadline);
-	assistd_cgroup_remove(job->cgroup);
+	assist_cgroup_remove(job->cgroup);
 }
 
 /* A file system is known by its directory. */
@@ -156,7 +156,7 @@ static void batch_free(struct assistd_batch *batch)
 	char all[ASSISTD_PATH_MAX];
 
 	assistd_batch_path(batch->package, all, sizeof(all));
-	assistd_cgroup_remove(all);
+	assist_cgroup_remove(all);
 	batch->package->batch = NULL;
 	free(batch);
 }

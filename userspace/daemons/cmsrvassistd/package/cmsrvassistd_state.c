@@ -223,7 +223,7 @@ static void unknown_load(struct assistd *assistd, const char *cgroup)
 		if (!assistd_cgroup_empty(path))
 			unknown_take(assistd, entry->d_name + 4);
 		else if (!assistd_package_find(assistd, entry->d_name + 4))
-			assistd_cgroup_remove(path);	/* of a prepared start */
+			assist_cgroup_remove(path);	/* of a prepared start */
 	}
 	if (directory)
 		closedir(directory);

@@ -14,6 +14,7 @@
 void assistd_wait_end(struct assistd_package *package)
 {
 	package->awaited = NULL;
+	package->down.after_wait = PKG_OK;
 	assistd_inspection_cancel(package);
 	package->term_timer = sd_event_source_disable_unref(package->term_timer);
 	if (!package->empty_source)
@@ -25,11 +26,12 @@ void assistd_wait_end(struct assistd_package *package)
 static int events_changed(sd_event_source *source, int fd, uint32_t events, void *data)
 {
 	struct assistd_package *package = data;
+	enum pkg_outcome outcome = package->down.after_wait;
 
 	if (!assistd_cgroup_emptied(fd))
 		return 0;
 	assistd_wait_end(package);
-	assistd_package_advance(package, PKG_OK);
+	assistd_package_advance(package, outcome);
 	return 0;
 }
 

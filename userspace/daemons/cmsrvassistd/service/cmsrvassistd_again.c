@@ -57,7 +57,7 @@ static void start(struct assistd_process *process, u32 restarts)
 	char path[ASSISTD_PATH_MAX];
 
 	assistd_service_path(package, process->service, path, sizeof(path));
-	assistd_cgroup_remove(path);
+	assist_cgroup_remove(path);
 	package->restarts[process->service] = restarts;
 	if (assistd_service_start(package, process->service))
 		assistd_service_exit_send(package, process->service, -1);

@@ -6,13 +6,9 @@
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_script.h"
 #include "cmsrvassistd_socket.h"
-#include "cmsrvassistd_wait.h"
 
 #include <assist/assist_confine.h>
-#include <conf/conf_service.h>
 
-#include <signal.h>
-#include <time.h>
 #include <unistd.h>
 
 #define TAIL_BYTES	8192
@@ -88,45 +84,6 @@ void assistd_confined_forget(const struct assistd_package *package)
 	}
 }
 
-/* ---- the processes that a stop has left ---- */
-
-static int term_over(sd_event_source *source, u64 usec, void *data)
-{
-	struct assistd_package *package = data;
-	char cgroup[ASSISTD_PATH_MAX];
-
-	assistd_script_path(package, &package->step[package->at], "start", cgroup);
-	assistd_record(package, "left-over-killed", "cgroup=%s", cgroup);
-	assistd_cgroup_kill(cgroup);
-	return 0;
-}
-
-/* They get as long as a service, but at most half of the time that the halt has left. */
-static u64 term_us(const struct assistd_package *package)
-{
-	u64 most_us = CONF_SERVICE_STOP_S * BASE_NS_PER_S / BASE_NS_PER_US, now_us, due_us;
-
-	if (!package->timer || sd_event_source_get_time(package->timer, &due_us) < 0 ||
-	    sd_event_now(package->assistd->event, CLOCK_BOOTTIME, &now_us) < 0 ||
-	    due_us > now_us + 2 * most_us)
-		return most_us;
-	return due_us > now_us ? (due_us - now_us) / 2 : 0;
-}
-
-static enum pkg_outcome processes_end(struct assistd_package *package, const char *cgroup)
-{
-	enum pkg_outcome outcome;
-
-	assistd_cgroup_signal(cgroup, SIGTERM);
-	outcome = assistd_wait_empty(package, cgroup);
-	if (outcome == PKG_UNABLE &&
-	    sd_event_add_time_relative(package->assistd->event, &package->term_timer,
-				       CLOCK_BOOTTIME, term_us(package), 1000, term_over,
-				       package) < 0)
-		assistd_cgroup_kill(cgroup);
-	return outcome;
-}
-
 enum pkg_outcome assistd_confined_ended(struct assistd_package *package, enum pkg_outcome outcome)
 {
 	const struct assistd_step *step = &package->step[package->at];
@@ -141,11 +98,9 @@ enum pkg_outcome assistd_confined_ended(struct assistd_package *package, enum pk
 			base_file_write(mark, "", 0, 0600);
 		return outcome;
 	}
-	if (access(mark, F_OK))
+	if (outcome == PKG_OK || access(mark, F_OK))
 		return outcome;
-	if (outcome != PKG_OK) {
-		log_line(package, "the exit status is ignored if nothing is left");
-		package->down.doubt = true;
-	}
-	return processes_end(package, cgroup);
+	log_line(package, "the exit status is ignored if nothing is left");
+	package->down.doubt = true;
+	return PKG_OK;
 }

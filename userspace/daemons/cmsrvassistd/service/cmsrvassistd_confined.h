@@ -17,7 +17,7 @@ void assistd_confined_advise(struct assistd_package *package, const char *servic
 /* Call it before the start of the script at hand. */
 void assistd_confined_begin(const struct assistd_package *package);
 
-/* The start or stop of the confined script at hand has ended. Return: as a module's step. */
+/* The start or stop of a confined script has ended. Return: the outcome that counts. */
 enum pkg_outcome assistd_confined_ended(struct assistd_package *package, enum pkg_outcome outcome);
 
 /* The package has halted well. */

@@ -144,7 +144,7 @@ static void haltserv(struct ipc_request *request, json_t *args, void *arg)
 		assistd_helper_coming_set(process->package, process->service, false);
 		assistd_barrier_review_later(arg);
 		assistd_stray_recall(process);
-		assistd_cgroup_signal(cgroup, SIGTERM);
+		assist_cgroup_signal(cgroup, SIGTERM);
 	}
 	if (json_is_true(json_object_get(args, "kill")))
 		assistd_cgroup_kill(cgroup);

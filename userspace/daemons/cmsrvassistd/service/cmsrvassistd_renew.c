@@ -158,7 +158,7 @@ static int begin(struct assistd_process *service)
 	err = sd_event_add_time_relative(package->assistd->event, &renewal->timer, CLOCK_BOOTTIME,
 					 LOOK_US, 1000, look, renewal);
 	if (err >= 0 && (def->cmd || def->scripted))
-		assistd_cgroup_signal(path, SIGTERM);
+		assist_cgroup_signal(path, SIGTERM);
 	else if (err >= 0)
 		err = stopper_spawn(renewal);
 	if (err < 0) {

@@ -13,6 +13,7 @@
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_remains.h"
 #include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_term.h"
 
 #include <base/base.h>
 #include <base/base_log.h>
@@ -112,12 +113,11 @@ void assistd_script_ended(struct assistd_process *process, int status)
 	    package->step[package->at].module == &assistd_module_primary)
 		outcome = PKG_UNABLE;
 	assistd_footprint_end(package);
-	if (process->confined && !package->overdue && !package->cancelled) {
+	if (process->confined && !package->overdue && !package->cancelled)
 		outcome = assistd_confined_ended(package, outcome);
-		if (outcome == PKG_UNABLE)
-			return;
-	}
-	assistd_package_advance(package, control_judge(package, code, outcome));
+	outcome = control_judge(package, code, outcome);
+	if (!assistd_term_awaits(package, outcome))
+		assistd_package_advance(package, outcome);
 }
 
 static const char *script_take(struct assistd_package *package, const struct assistd_step *step)

@@ -216,7 +216,7 @@ static enum pkg_outcome service_stop(struct assistd_package *package, u16 servic
 	if (!def->cmd || package->overdue)
 		assistd_cgroup_kill(path);
 	else
-		assistd_cgroup_signal(path, SIGTERM);
+		assist_cgroup_signal(path, SIGTERM);
 	if (package->hopeless)
 		return assistd_cgroup_empty(path) ? PKG_OK : PKG_TIMEOUT;
 	outcome = assistd_wait_empty(package, path);
@@ -259,7 +259,7 @@ static bool process_find(struct assistd_process *process, const char *path, pid_
 
 	if (pidfd < 0)
 		return false;
-	if (process_over(pidfd) || (!assistd_cgroup_holds(path, pid) &&
+	if (process_over(pidfd) || (!assist_cgroup_holds(path, pid) &&
 				    (!born || assistd_stray_born(pid) != born))) {
 		close(pidfd);
 		return false;

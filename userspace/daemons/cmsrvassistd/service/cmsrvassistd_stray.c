@@ -71,7 +71,7 @@ static void scope_move(const char *scope, const char *home)
 			return;
 		mkdir(home, 0755);
 		mkdir(back, 0755);
-		assistd_cgroup_move(scope, back);
+		assist_cgroup_move(scope, back);
 	}
 	assistd_cgroup_kill(scope);
 }
@@ -83,7 +83,7 @@ static void scope_recall(const char *service, pid_t pid)
 	/* Scopes that a service made below its own cgroup are where they should be; one that
 	 * this daemon was started in (by hand) is not the service's. */
 	if (!scope_of(pid, scope, sizeof(scope)) || !strncmp(scope, service, strlen(service)) ||
-	    assistd_cgroup_holds(scope, getpid()))
+	    assist_cgroup_holds(scope, getpid()))
 		return;
 	scope_move(scope, service);
 }
