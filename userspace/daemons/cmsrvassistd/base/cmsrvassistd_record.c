@@ -52,14 +52,24 @@ static void directory_make(const char *path)
 	mkdir(directory, 0755);
 }
 
+int assistd_log_file_open(const char *path)
+{
+	int fd = open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0640);
+	struct stat file;
+
+	if (fd >= 0 && !fstat(fd, &file) && S_ISREG(file.st_mode) && file.st_mode & S_IRWXO)
+		fchmod(fd, file.st_mode & (S_IRWXU | S_IRWXG));
+	return fd;
+}
+
 int assistd_log_open(const struct assistd_package *package)
 {
 	const char *path = package->def.log_file;
-	int fd = open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0640);
+	int fd = assistd_log_file_open(path);
 
 	if (fd < 0 && errno == ENOENT) {
 		directory_make(path);
-		fd = open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0640);
+		fd = assistd_log_file_open(path);
 	}
 	if (fd >= 0)
 		return fd;

@@ -17,4 +17,7 @@ void assistd_script_look(const struct assistd_package *package, const char *comm
 /* Descriptor of the package's log, or of /dev/null when it cannot be opened; -errno. */
 int assistd_log_open(const struct assistd_package *package);
 
+/* Open a log for appending, and take away the rights of other users. Return: as open(2). */
+int assistd_log_file_open(const char *path);
+
 #endif

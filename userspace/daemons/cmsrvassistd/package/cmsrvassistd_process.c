@@ -86,7 +86,7 @@ static void child_park(const char *log)
 	if (read(TASK_FD, &byte, 1) != 1)
 		_exit(127);
 	close(TASK_FD);
-	fd = open(log, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0640);
+	fd = assistd_log_file_open(log);
 	if (fd >= 0 && (dup2(fd, 1) < 0 || dup2(fd, 2) < 0))
 		_exit(127);
 }
