@@ -10,7 +10,8 @@ static void services_add(struct assist_message *m, const char *command)
 
 	for (int i = 0; i < CONF_SERVICES_MAX; i++) {
 		snprintf(name[i], sizeof(name[i]), "s%d", i);
-		service_add(m, name[i], command, 0);
+		/* Without descriptors the daemon cannot find the processes for SIGTERM. */
+		service_add(m, name[i], command, 1000000);
 	}
 }
 
