@@ -252,14 +252,20 @@ static void node_gets_only_its_own_addresses(void **state)
 		"ip_subnet 10.2.0.0\nip_address 10.2.0.80\nip_subnet_node n2\n";
 	static struct assist_package package;
 	static struct conf_report report;
+	unsigned int addresses = 0;
 	char scratch[1000];
 
 	configure("10.2.0.2", "");
 	assert_int_equal(conf_parse_package(&conf, text, strlen(text), 1, &report), 0);
 	assert_int_equal(conf_check(&conf, &report), 0);
 	assert_int_equal(assist_package_fill(&package, &conf, 0, "n2", scratch, 1000), 0);
-	assert_int_equal(package.word_count, 1);
-	assert_string_equal(package.word[0], "address=10.2.0.80/24");
+	for (u16 i = 0; i < package.word_count; i++) {
+		if (strncmp(package.word[i], "address=", strlen("address=")))
+			continue;
+		assert_string_equal(package.word[i], "address=10.2.0.80/24");
+		addresses++;
+	}
+	assert_int_equal(addresses, 1);
 }
 
 static void a_large_cluster_repeats_its_reports_in_turns(void **state)
