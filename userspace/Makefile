@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Rooms are found by wildcard: a new file in a room or its subfolders needs no change here.
 #   pure/<room>/*.c, lib/<room>/*.c      -> build/<flavour>/lib/lib<room>.a  (../kmod/core too)
-#   daemons/<d>/*.c                      -> build/<flavour>/sbin/<d>
+#   daemons/<d>/*.c, helpers/<d>/*.c     -> build/<flavour>/sbin/<d>
 #   cmd/<task>/*.c                       -> build/<flavour>/sbin/tocsin  (commands are links to it)
 #   cmd/import/*.c                       -> build/<flavour>/sbin/cmimport
 #   ../selftests/unit/<room>/*_test.c    -> build/<flavour>/test/<room>_<name>_test
@@ -65,16 +65,17 @@ IMPORT_SRC := $(call below,cmd/import,*.c)
 IMPORT_INC := $(addprefix -iquote $(TOP)/userspace/,$(sort $(dir $(IMPORT_SRC))))
 CMD_SRC := $(filter-out $(IMPORT_SRC) $(CMD_LEFT_OUT),$(wildcard cmd/*/*.c))
 CMD_INC := $(addprefix -iquote $(TOP)/userspace/,$(sort $(dir $(CMD_SRC))))
-DAEMONS := $(sort $(foreach c,$(wildcard daemons/*/*.c daemons/*/*/*.c),$(word 2,$(subst /, ,$(c)))))
+DAEMONS := $(notdir $(patsubst %/README,%,$(wildcard daemons/*/README helpers/*/README)))
 # A host that is not to run it needs no net-snmp.
 ifeq ($(shell $(CC) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS) -w -E -include net-snmp/version.h \
 	-x c /dev/null >/dev/null 2>&1 && echo found),)
 DAEMONS := $(filter-out cmsnmpd,$(DAEMONS))
 $(info cmsnmpd is left out: the headers of net-snmp are not installed)
 endif
-# The sources of a daemon, and where their headers lie: it may have folders.
-daemon_src = $(call below,daemons/$(1),*.c)
-daemon_inc = $(addprefix -I$(TOP)/userspace/,$(sort $(dir $(call below,daemons/$(1),*.h))))
+# The sources of a daemon or helper, and where their headers lie: it may have folders.
+daemon_files = $(call below,$(or $(wildcard helpers/$(1)),daemons/$(1)),$(2))
+daemon_src = $(call daemon_files,$(1),*.c)
+daemon_inc = $(addprefix -I$(TOP)/userspace/,$(sort $(dir $(call daemon_files,$(1),*.h))))
 PROTOS  := $(wildcard proto/*.proto)
 GEN_H   := $(PROTOS:proto/%.proto=$(B)/gen/%.pb-c.h)
 
@@ -112,7 +113,7 @@ $(B)/settings:
 # Agents find cmservice under the names of Pacemaker's tools.
 CRM_TOOLS := attrd_updater cibadmin crm_attribute crm_failcount crm_master crm_mon crm_node \
 	crm_resource crm_simulate crm_standby crm_ticket crmadmin stonith_admin
-$(B)/sbin/crm: daemons/cmservice/crm/cmservice_crm.c
+$(B)/sbin/crm: helpers/cmservice/crm/cmservice_crm.c
 	mkdir -p $@.new
 	for t in $(CRM_TOOLS); do ln -sf ../cmservice $@.new/$$t; done
 	rm -rf $@
@@ -137,7 +138,8 @@ $(B)/obj/%.o: %.c $(B)/settings | $(GEN_H)
 	@mkdir -p $(@D)
 	$(CC) $(ALL_CFLAGS) $(if $(filter cmd/%,$<),$(CMD_INC)) \
 		$(if $(filter cmd/import/%,$<),$(IMPORT_INC)) \
-		$(if $(filter daemons/%,$<),$(call daemon_inc,$(word 2,$(subst /, ,$<)))) -MT $@ -c $< -o $@
+		$(if $(filter daemons/% helpers/%,$<),$(call daemon_inc,$(word 2,$(subst /, ,$<)))) \
+		-MT $@ -c $< -o $@
 
 $(B)/lib/libcore.a: $(core_obj)
 	@mkdir -p $(@D)

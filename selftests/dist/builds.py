@@ -11,7 +11,8 @@ sys.path.insert(0, str(TOP / "tools"))
 from lab.tap import equal, true  # noqa: E402
 
 COMMANDS = {"tocsin", "cmimport"}
-PROGRAMS = {*COMMANDS, *(path.parent.name for path in TOP.glob("userspace/daemons/*/README"))}
+PROGRAMS = {*COMMANDS, *(path.parent.name for layer in ("daemons", "helpers")
+                         for path in TOP.glob(f"userspace/{layer}/*/README"))}
 # What readelf prints of a program with each protection.
 HARDENING = {
     "position independent": r"\(FLAGS_1\).* PIE",

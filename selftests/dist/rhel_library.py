@@ -55,7 +55,8 @@ def test(tap):
         make("-k", "-C", "userspace", f"B={OBJECTS}", f"CC={compiler}", f"CFLAGS={CFLAGS}",
              "CPPFLAGS=" + " ".join(f"-isystem {path}" for path in header_directories()),
              "PKG_CONFIG=false", "LINK=:", "WERROR=1")
-        equal({path.name for path in (OBJECTS / "obj/daemons").iterdir()},
+        equal({path.name for layer in ("daemons", "helpers")
+               for path in (OBJECTS / "obj" / layer).iterdir()},
               builds.PROGRAMS - builds.COMMANDS)
     with tap.case("rhel: Python 3.9 writes the same manual pages"), \
             tempfile.TemporaryDirectory() as pages:

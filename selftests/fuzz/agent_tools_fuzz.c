@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: daemons/cmservice/crm/cmservice_crm.c lib/base/base_text.c
+// rooms: helpers/cmservice/crm/cmservice_crm.c lib/base/base_text.c
 /* Any words, one on each line, as the command line of one of Pacemaker's tools. */
 #include "cmservice_crm.h"
 #include "cmservice_crm_attribute.h"

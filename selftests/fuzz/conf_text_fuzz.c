@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: pure/conf daemons/cmservice/agent/ocf_meta.c kmod/core
+// rooms: pure/conf helpers/cmservice/agent/ocf_meta.c kmod/core
 /*
  * Any bytes as a cluster file, or beside a good cluster as a package file or as a file
  * of tape drives, by the first byte.  What is taken must print, read back and encode the

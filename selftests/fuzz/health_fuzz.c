@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: daemons/cmhealthd/cmhealthd_answer.c lib/assist/assist_health.c lib/base/base_text.c
+// rooms: helpers/cmhealthd/cmhealthd_answer.c lib/assist/assist_health.c lib/base/base_text.c
 /* Any bytes as the first line of a health check, and as the value of --listen. */
 #include "cmhealthd.h"
 #include "must.h"

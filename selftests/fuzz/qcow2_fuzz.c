@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: daemons/cmservice/guest/cmservice_qcow2.c
+// rooms: helpers/cmservice/guest/cmservice_qcow2.c
 /* Any bytes as a qcow2 image. A guest can write any header to a raw disk beside other images. */
 #include "cmservice_qcow2.h"
 #include "must.h"

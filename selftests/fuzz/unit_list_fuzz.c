@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: daemons/cmservice/systemd/cmservice_members.c lib/base/base*.c lib/base/jsontext*.c
+// rooms: helpers/cmservice/systemd/cmservice_members.c lib/base/base*.c lib/base/jsontext*.c
 // libs: -lsystemd -lgnutls -ljansson -Wl,--unresolved-symbols=ignore-all,--export-dynamic
 /* Any bytes as the saved members of a timer or target. The requests to systemd are not linked. */
 #include "cmservice_family.h"

@@ -38,7 +38,8 @@ def programs():
     found = {"tocsin": [PROGRAM]}
     for name in re.findall(r"^CMD\((\w+),", source("cmd/frame/cmd_list.h"), re.M):
         found[name] = [PROGRAM, name]
-    for path in glob.glob(os.path.join(TOP, "userspace", "daemons", "*")):
+    for path in (glob.glob(os.path.join(TOP, "userspace", "daemons", "*")) +
+                 glob.glob(os.path.join(TOP, "userspace", "helpers", "*"))):
         daemon = os.path.join(BUILD, "sbin", os.path.basename(path))
         if os.path.exists(daemon):
             found[os.path.basename(path)] = [daemon]

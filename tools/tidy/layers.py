@@ -9,7 +9,7 @@ from typing import Iterator
 
 # A layer and the layers that it may use.
 LAYERS = {"pure": ("pure",), "lib": ("pure", "lib"), "cmd": ("pure", "lib", "cmd"),
-          "daemons": ("pure", "lib")}
+          "daemons": ("pure", "lib"), "helpers": ("pure", "lib")}
 README_LINES = 5
 INCLUDE = re.compile(r'^#\s*include\s+["<]([^">]+)[">]', re.M)
 
