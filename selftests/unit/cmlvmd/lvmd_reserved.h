@@ -40,7 +40,8 @@ WORLD bool gate_is(const char *disk, const char *word)
 	char directory[BASE_PATH_MAX], text[16];
 
 	base_str_print(directory, sizeof(directory), "%s/class/block/%s", options.sys, disk);
-	scsi_attribute_read(directory, "tocsin_gate", text, sizeof(text));
+	/* Unlike the real attribute, this file is empty for a moment whenever cmlvmd writes it. */
+	until((scsi_attribute_read(directory, "tocsin_gate", text, sizeof(text)), *text));
 	return !strcmp(text, word);
 }
 
