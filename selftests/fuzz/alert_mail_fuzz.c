@@ -12,8 +12,8 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 {
 	static struct conf conf;
-	json_auto_t *text = json_stringn((const char *)data, size), *settings = NULL;
-	json_auto_t *message = json_pack("{s:O, s:O, s:O}", "subject", text, "text", text, "id",
+	json_auto_t *text = utf8_stringn((const char *)data, size), *settings = NULL;
+	json_auto_t *message = utf8_pack("{s:O, s:O, s:O}", "subject", text, "text", text, "id",
 					 text);
 	char *mail, *rest, *line;
 	unsigned int headers = 0;

@@ -12,7 +12,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 {
 	char *text = strndup((const char *)data, size), *rest = text, *line = strsep(&rest, "~");
-	json_auto_t *step = json_pack("{s:s,s:s}", "fault", "client", "seen", line);
+	json_auto_t *step = utf8_pack("{s:s,s:s}", "fault", "client", "seen", line);
 	json_auto_t *seen = drill_facts_parse(strsep(&rest, "~"));
 	json_auto_t *needs = drill_facts_parse(strsep(&rest, "~"));
 	json_auto_t *bad = drill_facts_parse(strsep(&rest, "~"));

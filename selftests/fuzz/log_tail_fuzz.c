@@ -46,11 +46,11 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 		must(*line[i] && line[i] >= text && line[i] < (i ? line[i - 1] : text + size));
 		must(!strstr(line[i], "tocsin-event: "));
 		must(!strpbrk(assist_field_clean((char *)line[i]), "\"\\\n\r\033"));
-		must(jsontext_valid(line[i], strlen(line[i])));
+		must(base_utf8_valid(line[i], strlen(line[i])));
 	}
 	memcpy(text, data, size);
 	size = base_utf8_clean(text, size);
-	must(jsontext_valid(text, size) && !memchr(text, '\033', size));
+	must(base_utf8_valid(text, size) && !memchr(text, '\033', size));
 	for (int scope = ASSIST_ERROR_RUN; scope <= ASSIST_ERROR_VERDICT; scope++) {
 		char error[ASSIST_ERROR_MAX];
 

@@ -4,7 +4,7 @@
 /* Any text as an agent's report, and as its attributes. */
 #include <stdlib.h>
 
-#include <base/jsontext.h>
+#include <base/base_utf8.h>
 #include <ipc/replica_report.h>
 
 #include "must.h"
@@ -21,7 +21,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 	replica_report_parse(&sent, text);
 	replica_report_encode(&sent, 1, 1, part);
 	for (int i = 0; i < REPORT_PARTS; i++) {
-		must(jsontext_valid(part[i], strlen(part[i])));
+		must(base_utf8_valid(part[i], strlen(part[i])));
 		parts[i] = part[i];
 	}
 	replica_report_decode(&got, 1, 1, parts);

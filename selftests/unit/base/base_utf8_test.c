@@ -39,7 +39,7 @@ static void test_cuts_fall_between_characters(void **unused)
 
 	for (size_t size = 1; size <= sizeof(text); size++) {
 		base_str_print(text, size, "%s", LETTERS);
-		assert_true(jsontext_valid(text, strlen(text)));
+		assert_true(base_utf8_valid(text, strlen(text)));
 		assert_true(strlen(text) + 4 >= size);
 		assert_int_equal(base_utf8_fit(LETTERS, size - 1), strlen(text));
 	}

@@ -8,10 +8,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include <base/base_utf8.h>
 #include <base/jsontext.h>
-
-#undef json_pack
-#undef json_stringn
 
 static void dumps_as(json_t *value, const char *expected)
 {
@@ -27,14 +25,14 @@ static void texts_are_repaired(void **state)
 {
 	json_t *object = json_object();
 
-	dumps_as(json_string("B\xfcro"), "\"Büro\"");
-	dumps_as(json_string("Büro €"), "\"Büro €\"");
-	dumps_as(jsontext_stringn("a\0b\x9b", 4), "\"a\ufffdb\ufffd\"");
-	dumps_as(json_sprintf("%.2s", "aü"), "\"aÃ\"");
-	dumps_as(jsontext_pack("{s:s,s:[s+]}", "\xe4", "\xf6", "k", "\xfc", "\xdf"),
+	dumps_as(utf8_string("B\xfcro"), "\"Büro\"");
+	dumps_as(utf8_string("Büro €"), "\"Büro €\"");
+	dumps_as(utf8_stringn("a\0b\x9b", 4), "\"a\ufffdb\ufffd\"");
+	dumps_as(utf8_sprintf("%.2s", "aü"), "\"aÃ\"");
+	dumps_as(utf8_pack("{s:s,s:[s+]}", "\xe4", "\xf6", "k", "\xfc", "\xdf"),
 		 "{\"ä\":\"ö\",\"k\":[\"üß\"]}");
-	dumps_as(jsontext_load("[\"\xfc\"]", 5, 0), "[\"ü\"]");
-	assert_int_equal(json_object_set_new(object, "\xe4", json_true()), 0);
+	dumps_as(utf8_loadb("[\"\xfc\"]", 5, 0), "[\"ü\"]");
+	assert_int_equal(utf8_object_set_new(object, "\xe4", json_true()), 0);
 	dumps_as(object, "{\"ä\":true}");
 }
 
@@ -49,12 +47,12 @@ static void any_bytes_come_through_a_parser(void **state)
 				      edges[n >> 12 & 15] };
 		size_t length = 1 + (n >> 16);
 		json_auto_t *strict = json_stringn(text, length);
-		json_auto_t *ours = jsontext_stringn(text, length);
+		json_auto_t *ours = utf8_stringn(text, length);
 		json_auto_t *again = json_stringn(json_string_value(ours),
 						  json_string_length(ours));
 
 		assert_non_null(again);
-		assert_int_equal(jsontext_valid(text, length), strict != NULL);
+		assert_int_equal(base_utf8_valid(text, length), strict != NULL);
 		assert_true(!strict || json_equal(strict, ours));
 	}
 }
@@ -66,7 +64,7 @@ static void same(json_t *ours, json_t *theirs)
 	json_decref(theirs);
 }
 
-#define PACKS_ALIKE(...) same(jsontext_pack(__VA_ARGS__), json_pack(__VA_ARGS__))
+#define PACKS_ALIKE(...) same(utf8_pack(__VA_ARGS__), json_pack(__VA_ARGS__))
 
 static void formats_are_those_of_jansson(void **state)
 {

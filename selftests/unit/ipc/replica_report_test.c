@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include <base/base_utf8.h>
 #include <base/jsontext.h>
 #include <ipc/replica_report.h>
 
@@ -51,7 +52,7 @@ static void long_problem_is_whole_or_not_shown(void **state)
 	assert_true(pass(file));
 	assert_string_equal(report.problem, strchr(file, '=') + 1);
 	for (int i = 0; i < REPORT_PARTS; i++)
-		assert_true(jsontext_valid(part[i], strlen(part[i])));
+		assert_true(base_utf8_valid(part[i], strlen(part[i])));
 	part[2][0] = '\0';
 	assert_true(replica_report_decode(&report, RUN, ROLE, parts));
 	assert_string_equal(report.problem, "the package's log has the reason");

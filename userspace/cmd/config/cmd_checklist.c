@@ -236,7 +236,7 @@ void checklist_note(const struct subject *subject, const char *format, ...)
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
-	json_object_set_new(subject->notes, text, json_true());
+	utf8_object_set_new(subject->notes, text, json_true());
 }
 
 static void notes_print(FILE *out, const struct examination *exam, const struct item *item,

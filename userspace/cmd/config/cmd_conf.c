@@ -346,7 +346,7 @@ static json_t *named(const struct conf *conf)
 
 	for (u16 i = 0; i < conf->package_count; i++)
 		if (conf->package[i].place.line)
-			json_array_append_new(names, json_string(conf->package[i].name));
+			json_array_append_new(names, utf8_string(conf->package[i].name));
 	return names;
 }
 
@@ -372,7 +372,7 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 	int code = cmd_conf_upload(run);
 
 	if (!code)
-		code = cmd_conf_call("check", json_pack(
+		code = cmd_conf_call("check", utf8_pack(
 			"{s:s,s:b,s:b,s:o*}", "id", run->id, "returning", run->returning,
 			"members_suffice", !run->all_nodes,
 			"changed_and", run->applying ? named(run->conf) : NULL), &result);

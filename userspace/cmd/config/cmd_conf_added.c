@@ -84,7 +84,7 @@ static void refuse(struct check *check, const struct conf_change *change, const 
 	base_str_print(text, sizeof(text), "%spackage %s%s: %s: %s", place, check->is->name,
 		       block ?: "", words, why);
 	if (!base_json_has(check->faults, text))
-		json_array_append_new(check->faults, json_string(text));
+		json_array_append_new(check->faults, utf8_string(text));
 }
 
 static void refuse_new(struct check *check, const char *keyword, const char *value, const char *why)

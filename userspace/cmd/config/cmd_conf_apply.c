@@ -83,7 +83,7 @@ static json_t *powered_off(const struct cmd_conf *run)
 	json_t *list = json_array();
 
 	for (unsigned int i = 0; i < run->powered_off_count; i++)
-		json_array_append_new(list, json_string(run->powered_off[i]));
+		json_array_append_new(list, utf8_string(run->powered_off[i]));
 	return list;
 }
 
@@ -155,7 +155,7 @@ static int install(struct cmd_conf *run, struct cmd_changes *changes, bool last)
 	int code = cmd_conf_upload(run);
 
 	if (!code)
-		code = cmd_conf_call("install", json_pack(
+		code = cmd_conf_call("install", utf8_pack(
 			"{s:s,s:b,s:b,s:o,s:o,s:o}", "id", run->id, "offline", changes->offline,
 			"members_suffice", !run->all_nodes,
 			"retired", retired_nodes(run), "powered_off", powered_off(run), "origin",

@@ -77,10 +77,10 @@ json_t *cmd_conf_node(const struct conf_node *node)
 			char text[CONF_ADDRESS_TEXT_MAX];
 
 			conf_address_print(&node->interface[i].address[j].address, text);
-			json_array_append_new(addresses, json_string(text));
+			json_array_append_new(addresses, utf8_string(text));
 		}
 	}
-	return json_pack("{s:s,s:o}", "name", node->name, "addresses", addresses);
+	return utf8_pack("{s:s,s:o}", "name", node->name, "addresses", addresses);
 }
 
 static int upload(struct cmd_conf *run, const u8 *data, size_t size, char *hex)
@@ -91,7 +91,7 @@ static int upload(struct cmd_conf *run, const u8 *data, size_t size, char *hex)
 		int code;
 
 		base_hex_write(hex, data + offset, bytes);
-		code = cmd_conf_call("stage", json_pack("{s:s,s:I,s:I,s:s}", "id", run->id,
+		code = cmd_conf_call("stage", utf8_pack("{s:s,s:I,s:I,s:s}", "id", run->id,
 							"size", (json_int_t)size, "offset",
 							(json_int_t)offset, "data", hex), &result);
 		json_decref(result);

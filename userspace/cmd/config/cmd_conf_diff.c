@@ -11,7 +11,7 @@ static void line_add(struct cmd_changes *changes, const char *noted, const char 
 	if (!changes->quiet)
 		printf("  %s\n", printed);
 	changes->lines = changes->lines ?: json_array();
-	json_array_append_new(changes->lines, json_string(noted));
+	json_array_append_new(changes->lines, utf8_string(noted));
 }
 
 void cmd_changes_say(struct cmd_changes *changes, const char *format, ...)
@@ -30,10 +30,10 @@ static void package_note(json_t *packages, const struct conf_change *change)
 	json_t *keywords;
 
 	if (!json_object_get(packages, change->package))
-		json_object_set_new(packages, change->package, json_array());
+		utf8_object_set_new(packages, change->package, json_array());
 	keywords = json_object_get(packages, change->package);
 	if (change->at_start && !base_json_has(keywords, change->keyword))
-		json_array_append_new(keywords, json_string(change->keyword));
+		json_array_append_new(keywords, utf8_string(change->keyword));
 }
 
 /* "removed package web" must not stand above a refusal. */
@@ -43,7 +43,7 @@ static void say_whole(struct cmd_changes *changes, const char *kind, const char 
 
 	if (removed && changes->applying && !quiet) {
 		changes->removals = changes->removals ?: json_array();
-		json_array_append_new(changes->removals, json_sprintf("%s %s", kind, name));
+		json_array_append_new(changes->removals, utf8_sprintf("%s %s", kind, name));
 		changes->quiet = true;
 	}
 	cmd_changes_say(changes, "%s %s %s", removed ? "removed" : "new", kind, name);
@@ -91,10 +91,10 @@ static json_t *change_line(const struct conf_change *change, const char *old, co
 	const char *where = change->where, *colon = *where ? ": " : "", *name = change->keyword;
 
 	if (change->moved)
-		return json_sprintf("%s%s%s: moved up %s", where, colon, name, new);
+		return utf8_sprintf("%s%s%s: moved up %s", where, colon, name, new);
 	if (old && new)
-		return json_sprintf("%s%s%s: %s -> %s", where, colon, name, old, new);
-	return json_sprintf("%s%s%s: %s %s", where, colon, name, old ? "removed" : "new",
+		return utf8_sprintf("%s%s%s: %s -> %s", where, colon, name, old, new);
+	return utf8_sprintf("%s%s%s: %s %s", where, colon, name, old ? "removed" : "new",
 			    old ?: new);
 }
 
@@ -142,7 +142,7 @@ void cmd_changes_show(struct cmd_changes *changes, const struct conf *old, const
 	base_str_print(line, sizeof(line), "new cluster %s: nodes: %u, packages: %u",
 		       new->cluster.name, new->cluster.node_count, new->package_count);
 	puts(line);
-	changes->lines = json_pack("[s]", line);
+	changes->lines = utf8_pack("[s]", line);
 }
 
 void cmd_changes_free(struct cmd_changes *changes)

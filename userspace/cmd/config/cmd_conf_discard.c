@@ -20,7 +20,7 @@ static int discard(const char *member, const json_t *package, const json_t *inst
 
 	if (!base_json_is(run, "state", "halt_aborted") && !base_json_is(run, "state", "halting"))
 		return CMD_OK;
-	return cluster_remote_call(member, "haltpkg", json_pack(
+	return cluster_remote_call(member, "haltpkg", utf8_pack(
 		"{s:O,s:O*,s:b}", "package", json_object_get(package, "name"),
 		"node", json_object_get(instance, "name"), "discard", true), NULL);
 }

@@ -39,10 +39,10 @@ json_t *cmd_history_origin(const struct cmd_conf *run, const json_t *changes, bo
 		base_str_print(text, sizeof(text), "%s", line);
 		if (strlen(line) >= sizeof(text))
 			memcpy(text + sizeof(text) - sizeof("..."), "...", sizeof("..."));
-		json_array_append_new(lines, json_string(text));
+		json_array_append_new(lines, utf8_string(text));
 	}
 	base_str_print(text, sizeof(text), "%.63s", getenv("SUDO_USER") ?: "");
-	return json_pack("{s:o,s:I,s:b,s:b,s:I,s:o}", "user", json_string(text),
+	return utf8_pack("{s:o,s:I,s:b,s:b,s:I,s:o}", "user", utf8_string(text),
 			 "before", (json_int_t)run->before, "undo", run->undo && last,
 			 "step", !last,
 			 "more", (json_int_t)(json_array_size(changes) - json_array_size(lines)),
@@ -75,7 +75,7 @@ static int fetch(u64 generation, struct conf *conf)
 	const char *reason = "out of memory";
 	json_auto_t *result = NULL;
 	int code = cmd_conf_call("history-get",
-				 json_pack("{s:I}", "generation", (json_int_t)generation), &result);
+				 utf8_pack("{s:I}", "generation", (json_int_t)generation), &result);
 	size_t size;
 	char *data = ipc_bytes_read(json_object_get(result, "data"), &size);
 

@@ -98,7 +98,7 @@ static int survey(struct cmd_conf *run, const char *facts, json_t **answers)
 
 	for (u16 i = 0; i < cluster->node_count; i++)
 		json_array_append_new(nodes, cmd_conf_node(&cluster->node[i]));
-	return cmd_conf_call("survey", json_pack("{s:o,s:[s]}", "nodes", nodes, "facts", facts),
+	return cmd_conf_call("survey", utf8_pack("{s:o,s:[s]}", "nodes", nodes, "facts", facts),
 			     answers);
 }
 

@@ -56,7 +56,7 @@ static enum result amend(const char *name, const char *node, json_int_t from, js
 	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_FOREVER);
 
 	for (bool begun = false;;) {
-		json_auto_t *answer = cluster_ask(node, "amendpkg", json_pack(
+		json_auto_t *answer = cluster_ask(node, "amendpkg", utf8_pack(
 			"{s:s,s:I,s:I,s:b}", "package", name, "from", from,
 			"to", begun || interrupted ? 0 : to, "cancel", (int)interrupted));
 		const char *text = base_json_text(answer, "message");
@@ -159,7 +159,7 @@ static bool place_take_back(const struct conf *failed, const struct conf *former
 			    const json_t *entry, const char *node)
 {
 	const char *name = base_json_text(entry, "name");
-	json_auto_t *answer = cluster_ask(node, "amendpkg", json_pack("{s:s}", "package", name));
+	json_auto_t *answer = cluster_ask(node, "amendpkg", utf8_pack("{s:s}", "package", name));
 	json_int_t from = base_json_int(json_object_get(entry, "from"), node);
 	json_int_t now = base_json_int(answer, "definition");
 	json_int_t to = cmd_online_digest(former, name, node);

@@ -41,11 +41,11 @@ json_t *cmd_online_places(const json_t *status, const char *name)
 		const char *node = base_json_text(each, "name");
 
 		if (instances && base_json_flag(each, "current"))
-			json_object_set(places, node,
+			utf8_object_set(places, node,
 					json_object_get(base_json_named(instances, node), "state"));
 	}
 	if (!instances && *base_json_text(package, "node"))
-		json_object_set(places, base_json_text(package, "node"),
+		utf8_object_set(places, base_json_text(package, "node"),
 				json_object_get(package, "state"));
 	return places;
 }
@@ -93,7 +93,7 @@ static bool place_check(const struct cmd_conf *run, const json_t *status, struct
 			json_t *faults)
 {
 	json_auto_t *answer = cluster_ask(place->node, "amendpkg",
-					  json_pack("{s:s}", "package", place->package));
+					  utf8_pack("{s:s}", "package", place->package));
 	const char *why;
 
 	if (answer)
@@ -111,7 +111,7 @@ static bool place_check(const struct cmd_conf *run, const json_t *status, struct
 	else
 		why = run_compare(run, status, place, faults);
 	if (why)
-		json_array_append_new(faults, json_sprintf("package %s on %s: %s", place->package,
+		json_array_append_new(faults, utf8_sprintf("package %s on %s: %s", place->package,
 							   place->node, why));
 	return true;
 }
@@ -128,7 +128,7 @@ static json_t *package_check(const struct cmd_conf *run, const json_t *status, c
 		struct place place = { name, node, 0 };
 
 		if (place_check(run, status, &place, faults))
-			json_object_set_new(from, node, json_integer(place.digest));
+			utf8_object_set_new(from, node, json_integer(place.digest));
 	}
 	return from;
 }
@@ -186,7 +186,7 @@ int cmd_online_plan(const struct cmd_conf *run, const struct cmd_changes *change
 				    package_check(run, status, name, faults) : NULL;
 
 		if (json_object_size(from))
-			json_array_append_new(plan, json_pack("{s:s,s:O}", "name", name, "from",
+			json_array_append_new(plan, utf8_pack("{s:s,s:O}", "name", name, "from",
 							      from));
 	}
 	return plan_print(run, plan, faults);

@@ -138,7 +138,7 @@ int cmd_pending_show(struct cmd_conf *run, const struct cmd_changes *changes, js
 			continue;
 		package = base_json_named(json_object_get(status, "packages"), own->name);
 		if (package && package_show(run, package, keywords))
-			json_array_append_new(names, json_string(own->name));
+			json_array_append_new(names, utf8_string(own->name));
 	}
 	if (run->restart && !json_array_size(names))
 		puts("no package is restarted");

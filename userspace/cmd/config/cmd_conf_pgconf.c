@@ -42,8 +42,8 @@ static void changes_add(json_t *origins, const struct conf_package *package, cha
 			continue;
 		if (serial != last) {
 			json_decref(change);
-			change = json_pack("{s:I,s:o,s:s,s:s,s:[]}", "time", seconds,
-					   "user", json_string(user), "node", node,
+			change = utf8_pack("{s:I,s:o,s:s,s:s,s:[]}", "time", seconds,
+					   "user", utf8_string(user), "node", node,
 					   "package", package->name, "changes");
 			change_insert(origins, generation, change);
 			last = serial;

@@ -69,7 +69,7 @@ static void walk_pair(struct walk *walk, const struct conf_node *peer, u8 path)
 	conf_address_print(other, to);
 	if (walk->targets)
 		json_array_append_new(walk->targets,
-				      json_pack("[s,s,s,s]", "", to, peer->name, from));
+				      utf8_pack("[s,s,s,s]", "", to, peer->name, from));
 	else
 		judge(walk, from, to, peer->name, is_new);
 }
@@ -122,14 +122,14 @@ static int batch_check(const struct cmd_conf *run, u16 first)
 		json_auto_t *node = cmd_conf_node(walk.node);
 
 		walk_node(&walk);
-		json_object_set_new(node, "probe", json_pack("{s:O}", "targets", targets));
+		json_object_set_new(node, "probe", utf8_pack("{s:O}", "targets", targets));
 		if (json_array_size(targets))
 			json_array_append(nodes, node);
 	}
 	if (!json_array_size(nodes))
 		return CMD_OK;
 	cmd_progress("trying the routes of the heartbeats");
-	code = cmd_conf_call("survey", json_pack("{s:O}", "nodes", nodes), &result);
+	code = cmd_conf_call("survey", utf8_pack("{s:O}", "nodes", nodes), &result);
 	cmd_plain_json(result);
 	json_array_foreach(json_object_get(result, "nodes"), i, answer)
 		if (answer_read(run, answer))

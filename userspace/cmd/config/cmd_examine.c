@@ -28,7 +28,7 @@ void examine_found(const struct examination *exam, const char *node, const char 
 	va_end(args);
 	if (!json_object_get(exam->findings, text))
 		json_object_set_new_nocheck(exam->findings, text, json_object());
-	json_object_set_new(json_object_get(exam->findings, text), node, json_true());
+	utf8_object_set_new(json_object_get(exam->findings, text), node, json_true());
 }
 
 /* Takes over @args.  Return: the answer of that node's cmclconfd, or NULL. */
@@ -39,7 +39,7 @@ static json_t *ask(const char *node, const char *op, json_t *args)
 
 	if (strcmp(node, cluster_self())) {
 		call.op = "node-call";
-		call.args = json_pack("{s:s, s:s, s:o}", "node", node, "op", op, "args", args);
+		call.args = utf8_pack("{s:s, s:s, s:o}", "node", node, "op", op, "args", args);
 	}
 	if (ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply)) {
 		json_decref(reply);
@@ -68,8 +68,8 @@ static void collect(const struct examination *exam, const char *node)
 							   there < before ? there - before : 0));
 	if (base_json_flag(facts, "cmcld"))
 		json_object_set_new(facts, "status", ask(node, "cmcld",
-				    json_pack("{s:s, s:{}}", "op", "status", "args")));
-	json_object_set_new(exam->nodes, node, facts);
+				    utf8_pack("{s:s, s:{}}", "op", "status", "args")));
+	utf8_object_set_new(exam->nodes, node, facts);
 }
 
 static void print_finding(const char *text, json_t *nodes)

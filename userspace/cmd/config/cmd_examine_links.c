@@ -87,7 +87,7 @@ static void judge_address(const struct examination *exam, const char *node, cons
 	conf_address_print(&network, subnet);
 	first = json_object_get(mtus, subnet);
 	if (!first)
-		json_object_set_new(mtus, subnet, json_pack("{s:s, s:I}", "node", node, "mtu",
+		utf8_object_set_new(mtus, subnet, utf8_pack("{s:s, s:I}", "node", node, "mtu",
 							    base_json_int(link, "mtu")));
 	else if (base_json_int(first, "mtu") != base_json_int(link, "mtu"))
 		examine_found(exam, node, "%s has MTU %lld, and %s has %lld in subnet %s\nlarge "

@@ -50,7 +50,7 @@ static void rounds_save(json_t *rounds)
 /* Takes over @names. The round lacks the nodes that do not answer, or run release 0.5. */
 static void round_add(json_t *rounds, json_t *names)
 {
-	json_auto_t *args = json_pack("{s:o}", "nodes", names), *reply = NULL;
+	json_auto_t *args = utf8_pack("{s:o}", "nodes", names), *reply = NULL;
 	const struct ipc_call call = { .op = "clocks", .args = args, .timeout_ns = ANSWER_NS };
 	int err = ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply);
 
@@ -63,7 +63,7 @@ static void round_repeat(json_t *rounds)
 	const char *name;
 
 	json_object_foreach(json_array_get(rounds, json_array_size(rounds) - 1), name, reading)
-		json_array_append_new(names, json_string(name));
+		json_array_append_new(names, utf8_string(name));
 	round_add(rounds, names);
 }
 
@@ -73,7 +73,7 @@ json_t *rates_begin(const struct conf *conf)
 
 	for (u16 i = 0; i < conf->cluster.node_count; i++)
 		if (!cluster_silent(conf->cluster.node[i].name))
-			json_array_append_new(names, json_string(conf->cluster.node[i].name));
+			json_array_append_new(names, utf8_string(conf->cluster.node[i].name));
 	round_add(rounds, names);
 	return rounds;
 }

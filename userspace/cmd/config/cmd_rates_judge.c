@@ -129,7 +129,7 @@ enum rates_verdict rates_judge(const struct examination *exam, const json_t *rou
 		json_object_del(facts, "rate");
 		if (!isfinite(rate[i].high))
 			continue;
-		json_object_set_new(facts, "rate", json_pack("{s:s,s:s,s:I,s:I,s:I}", "verdict",
+		json_object_set_new(facts, "rate", utf8_pack("{s:s,s:s,s:I,s:I,s:I}", "verdict",
 			named ? "differs" : spread > RATES_LIMIT_PPM ? "unsure" : "agrees",
 			"against", self, "ppm", whole_ppm((rate[i].high + rate[i].low - 1) / 2),
 			"error_ppm", whole_ppm((rate[i].high - rate[i].low + 1) / 2),

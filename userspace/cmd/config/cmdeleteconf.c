@@ -34,7 +34,7 @@ static const struct cmd_help help = {
 
 static int node_call(const char *node, const char *op, const char *id, json_t **result)
 {
-	return cmd_conf_call("node-call", json_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", op,
+	return cmd_conf_call("node-call", utf8_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", op,
 						    "args", "cluster_id", id), result);
 }
 
@@ -63,9 +63,9 @@ static int node_check(const char *node, const char *id, const json_t *self, json
 		 json_integer_value(json_object_get(self, "generation")))
 		code = cmd_error("node %s has a newer configuration; run the command there", node);
 	else if (base_json_is(self, "node", node))
-		json_array_append_new(holders, json_string(node));
+		json_array_append_new(holders, utf8_string(node));
 	else
-		json_array_insert_new(holders, 0, json_string(node));
+		json_array_insert_new(holders, 0, utf8_string(node));
 	json_decref(state);
 	return code;
 }

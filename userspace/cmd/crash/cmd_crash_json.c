@@ -10,7 +10,7 @@ static json_t *identity(u64 number)
 	char text[17];
 
 	snprintf(text, sizeof(text), "%016llx", (unsigned long long)number);
-	return json_string(text);
+	return utf8_string(text);
 }
 
 static json_t *view_json(const struct crash_record *record,
@@ -20,9 +20,9 @@ static json_t *view_json(const struct crash_record *record,
 	unsigned int i;
 
 	for (i = 0; i < view->count && i < CORE_VIEW_MEMBERS_MAX; i++)
-		json_array_append_new(members, json_string(
+		json_array_append_new(members, utf8_string(
 			crash_node_name(record, view->member[i].id)));
-	return json_pack("{s:I,s:o}", "epoch", (json_int_t)view->epoch, "members",
+	return utf8_pack("{s:I,s:o}", "epoch", (json_int_t)view->epoch, "members",
 			 members);
 }
 
@@ -33,7 +33,7 @@ static json_t *paths_json(const struct recorder_peer *peer)
 
 	for (i = 0; i < peer->paths && i < CORE_PATHS_MAX; i++)
 		json_array_append_new(paths,
-			json_pack("{s:s,s:I,s:I,s:I,s:I}", "state",
+			utf8_pack("{s:s,s:I,s:I,s:I,s:I}", "state",
 				  core_path_state_name(peer->path[i].state),
 				  "heard_ns", (json_int_t)peer->path[i].heard_ns,
 				  "received", (json_int_t)peer->path[i].received,
@@ -53,7 +53,7 @@ static json_t *peers_json(const struct crash_record *record)
 		if (!peer->id)
 			continue;
 		json_array_append_new(peers,
-			json_pack("{s:s,s:i,s:b,s:i,s:i,s:I,s:I,s:I,s:o,s:o}",
+			utf8_pack("{s:s,s:i,s:b,s:i,s:i,s:I,s:I,s:I,s:o,s:o}",
 				  "name", crash_node_name(record, peer->id),
 				  "id", peer->id, "heard", peer->heard,
 				  "paths", peer->paths, "paths_up", peer->paths_up,
@@ -76,7 +76,7 @@ static json_t *events_json(const struct crash_record *record)
 	while ((entry = crash_record_next(record, &number))) {
 		crash_entry_print(record, entry, text, sizeof(text));
 		json_array_append_new(events,
-			json_pack("{s:I,s:s,s:i,s:b,s:s}",
+			utf8_pack("{s:I,s:s,s:i,s:b,s:s}",
 				  "t_ns", (json_int_t)entry->time_ns,
 				  "kind", recorder_kind_name(entry->kind),
 				  "cpu", entry->cpu,
@@ -107,7 +107,7 @@ static json_t *recorders_json(const struct crash_record *record)
 		const struct crash_found *found = &record->found[i];
 
 		json_array_append_new(recorders,
-			json_pack("{s:I,s:b,s:b,s:o,s:s?,s:s?}",
+			utf8_pack("{s:I,s:b,s:b,s:o,s:s?,s:s?}",
 				  "phys", (json_int_t)found->phys,
 				  "told", found->phys == record->header->phys,
 				  "readable", !found->error,
@@ -125,8 +125,8 @@ static void add_boot(json_t *root, const struct crash_record *record)
 	char text[400];
 
 	json_object_set_new(root, "doubt", crash_doubt_print(record, text, sizeof(text)) ?
-			    json_string(text) : json_null());
-	json_object_set_new(root, "boot", json_string(crash_boot_name(crash_record_boot(record))));
+			    utf8_string(text) : json_null());
+	json_object_set_new(root, "boot", utf8_string(crash_boot_name(crash_record_boot(record))));
 	json_object_set_new(root, "crash_real_ns", time_json(record->crash_real_ns));
 	json_object_set_new(root, "written_ns", json_integer((json_int_t)record->written_ns));
 	json_object_set_new(root, "recorders_found", json_integer(record->found_count));
@@ -145,9 +145,9 @@ static void add_leases(json_t *root, const struct crash_record *record)
 	json_object_set_new(root, "isolated",
 			    json_boolean(header->isolation >= CORE_ISOLATION_SHUT));
 	json_object_set_new(root, "safety_lease_ns", lease_json(record->safety_ns));
-	json_object_set_new(root, "lease_ended", header->armed && ended ? json_string(ended) :
+	json_object_set_new(root, "lease_ended", header->armed && ended ? utf8_string(ended) :
 			    json_null());
-	json_object_set_new(root, "lease_ended_unseen", unseen && !ended ? json_string(unseen) :
+	json_object_set_new(root, "lease_ended_unseen", unseen && !ended ? utf8_string(unseen) :
 			    json_null());
 	json_object_set_new(root, "log_end_ns", json_integer((json_int_t)record->log_ns));
 	json_object_set_new(root, "log_ahead_ns", record->log_paired ?
@@ -164,11 +164,11 @@ static void add_node(json_t *root, const struct crash_record *record)
 	crash_text_copy(kernel, sizeof(kernel), header->kernel, RECORDER_NAME_SIZE);
 	crash_text_copy(build, sizeof(build), header->build, RECORDER_NAME_SIZE);
 	json_object_set_new(root, "node",
-		json_string(crash_node_name(record, header->node_id)));
+		utf8_string(crash_node_name(record, header->node_id)));
 	json_object_set_new(root, "node_id", json_integer(header->node_id));
-	json_object_set_new(root, "kernel", json_string(kernel));
-	json_object_set_new(root, "module", json_string(build));
-	json_object_set_new(root, "source", json_string(record->source));
+	json_object_set_new(root, "kernel", utf8_string(kernel));
+	json_object_set_new(root, "module", utf8_string(build));
+	json_object_set_new(root, "source", utf8_string(record->source));
 	json_object_set_new(root, "recorder_phys", json_integer((json_int_t)header->phys));
 	json_object_set_new(root, "cluster_id", identity(header->cluster_id));
 	json_object_set_new(root, "incarnation", identity(header->incarnation));
@@ -193,10 +193,10 @@ void crash_json_print(FILE *out, const struct crash_record *record)
 	char text[400];
 
 	crash_verdict_print(record, text, sizeof(text));
-	json_object_set_new(root, "verdict", json_string(text));
+	json_object_set_new(root, "verdict", utf8_string(text));
 	json_object_set_new(root, "cut_bytes", json_integer((json_int_t)record->cut));
 	json_object_set_new(root, "verdict_code",
-		json_string(core_verdict_name((enum core_verdict)header->verdict.code)));
+		utf8_string(core_verdict_name((enum core_verdict)header->verdict.code)));
 	add_boot(root, record);
 	add_node(root, record);
 	add_settings(root, header);

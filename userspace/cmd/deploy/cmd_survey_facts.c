@@ -12,7 +12,7 @@ json_t *survey_node(const struct survey *survey, size_t index)
 		known = conf_node_by_name(survey->installed, host->name);
 	if (known)
 		return cmd_conf_node(known);
-	return json_pack("{s:s,s:[s]}", "name", host->name, "addresses", host->address);
+	return utf8_pack("{s:s,s:[s]}", "name", host->name, "addresses", host->address);
 }
 
 /* Groups are told apart by UUID: the nodes' own root groups often have the same name. */
@@ -23,12 +23,12 @@ static void add_group(json_t *report, const char *node, const json_t *seen)
 
 	survey_each(report, "volume_groups", i, group) {
 		if (view_is(group, "uuid", view_text(seen, "uuid"))) {
-			json_array_append_new(json_object_get(group, "nodes"), json_string(node));
+			json_array_append_new(json_object_get(group, "nodes"), utf8_string(node));
 			return;
 		}
 	}
 	json_array_append_new(json_object_get(report, "volume_groups"),
-			      json_pack("{s:s,s:s,s:I,s:[s]}", "name", view_text(seen, "name"),
+			      utf8_pack("{s:s,s:s,s:I,s:[s]}", "name", view_text(seen, "name"),
 					"uuid", view_text(seen, "uuid"),
 					"size", (json_int_t)base_json_int(seen, "size"),
 					"nodes", node));
@@ -73,9 +73,9 @@ static int add_node(json_t *report, const json_t *answer, const char *lock_lun)
 		annotate(item, facts);
 	survey_each(facts, "volume_groups", i, item)
 		add_group(report, name, item);
-	node = json_pack("{s:s,s:s*}", "name", name, "lock_lun", lock_lun);
+	node = utf8_pack("{s:s,s:s*}", "name", name, "lock_lun", lock_lun);
 	for (i = 0; kept[i]; i++)
-		json_object_set(node, kept[i], json_object_get(facts, kept[i]));
+		utf8_object_set(node, kept[i], json_object_get(facts, kept[i]));
 	json_array_append_new(json_object_get(report, "nodes"), node);
 	return 0;
 }
@@ -95,7 +95,7 @@ static json_t *server_of(const struct survey *survey)
 			cmd_error("warning: quorum server %s, TCP port %d: %s; see qs(8)",
 				  server->name, CONF_QS_PORT_DEFAULT, strerror(-err));
 	}
-	return json_pack("{s:s,s:s,s:s}", "name", server->given ? server->address : server->name,
+	return utf8_pack("{s:s,s:s,s:s}", "name", server->given ? server->address : server->name,
 			 "address", server->address, "status", status);
 }
 
@@ -112,7 +112,7 @@ static void obstacles_add(struct survey *survey, const json_t *result)
 
 		if (!*why)
 			continue;
-		text = json_sprintf("%s: %s", view_text(answer, "name"), why);
+		text = utf8_sprintf("%s: %s", view_text(answer, "name"), why);
 		json_object_set(survey->report, "isolation_obstacle", text);
 		json_array_append_new(obstacles, text);
 	}
@@ -138,13 +138,13 @@ int survey_facts_gather(struct survey *survey)
 	size_t i;
 	int code;
 
-	survey->report = json_pack("{s:s,s:o*,s:[],s:[],s:[]}", "name", survey->hosts.cluster,
+	survey->report = utf8_pack("{s:s,s:o*,s:[],s:[],s:[]}", "name", survey->hosts.cluster,
 				   "quorum_server", server_of(survey), "nodes", "subnets",
 				   "volume_groups");
 	for (i = 0; i < survey->hosts.count; i++)
 		json_array_append_new(nodes, survey_node(survey, i));
 	cmd_progress("asking the nodes");
-	code = cmd_conf_call("survey", json_pack("{s:o,s:[s,s,s,s*]}", "nodes", nodes, "facts",
+	code = cmd_conf_call("survey", utf8_pack("{s:o,s:[s,s,s,s*]}", "nodes", nodes, "facts",
 						 "interfaces", "machine", "platform",
 						 survey->skip_lvm ? NULL : "volume_groups"),
 			     &result);

@@ -14,7 +14,7 @@ static void fault_set(const struct survey_address *own, const struct survey_addr
 		      const char *fault)
 {
 	if (fault && !json_object_get(own->subnet, "fault"))
-		json_object_set_new(own->subnet, "fault", json_sprintf(
+		json_object_set_new(own->subnet, "fault", utf8_sprintf(
 			"%s (%s) does not reach %s (%s): %s", view_text(own->node, "name"),
 			view_text(own->interface, "name"), view_text(other->node, "name"),
 			view_text(other->interface, "name"), fault));
@@ -70,7 +70,7 @@ static void walk_subnet(struct survey_walk *walk, const struct survey_address *o
 			continue;
 		left--;
 		if (walk->targets)
-			json_array_append_new(walk->targets, json_pack("[s,s,s*]",
+			json_array_append_new(walk->targets, utf8_pack("[s,s,s*]",
 				view_text(interface, "name"), view_text(other->item, "address"),
 				call ? view_text(other->node, "name") : NULL));
 		else
@@ -105,7 +105,7 @@ static void walk_call(struct survey_walk *walk, const struct survey_address *own
 	const json_t *answer = json_array_get(walk->answers, walk->next++);
 
 	if (walk->targets)
-		json_array_append_new(walk->targets, json_pack("[s,s,s,s]", "",
+		json_array_append_new(walk->targets, utf8_pack("[s,s,s,s]", "",
 			view_text(other->item, "address"), view_text(other->node, "name"),
 			view_text(own->item, "address")));
 	else if (json_object_get(answer, "detour"))
@@ -140,11 +140,11 @@ static int probe_batch(const struct survey *survey, size_t first, survey_walker 
 		json_t *node = survey_node(survey, i);
 
 		walker(&walk, survey->hosts.node[i].name);
-		json_object_set_new(node, "probe", json_pack("{s:o}", "targets", walk.targets));
+		json_object_set_new(node, "probe", utf8_pack("{s:o}", "targets", walk.targets));
 		json_array_append_new(nodes, node);
 	}
 	cmd_progress("probing the networks");
-	code = cmd_conf_call("survey", json_pack("{s:o}", "nodes", nodes), &result);
+	code = cmd_conf_call("survey", utf8_pack("{s:o}", "nodes", nodes), &result);
 	survey_each(result, "nodes", i, answer) {
 		const json_t *facts = json_object_get(answer, "facts");
 		struct survey_walk walk = {

@@ -111,13 +111,13 @@ static json_t *objection(struct survey_walk *walk, const struct survey_address *
 	const char *node = view_text(own->node, "name"), *link = view_text(own->interface, "name");
 
 	if (!walk->routes)
-		return json_sprintf("%s runs an earlier release, whose heartbeats cannot cross a "
+		return utf8_sprintf("%s runs an earlier release, whose heartbeats cannot cross a "
 				    "router", node);
 	if (json_object_get(answer, "detour"))
-		return json_sprintf("the route from %s (%s) to %s leaves through %s", node, link,
+		return utf8_sprintf("the route from %s (%s) to %s leaves through %s", node, link,
 				    view_text(other->item, "address"), view_text(answer, "detour"));
 	if (json_object_get(answer, "error"))
-		return json_sprintf("%s (%s) does not reach %s: %s", node, link,
+		return utf8_sprintf("%s (%s) does not reach %s: %s", node, link,
 				    view_text(other->node, "name"), view_text(answer, "error"));
 	return NULL;
 }
@@ -129,7 +129,7 @@ static void walk_pair(struct survey_walk *walk, const struct survey_address *own
 	json_auto_t *why = NULL;
 
 	if (walk->targets) {
-		json_array_append_new(walk->targets, json_pack("[s,s,s,s]", "",
+		json_array_append_new(walk->targets, utf8_pack("[s,s,s,s]", "",
 			view_text(other->item, "address"), view_text(other->node, "name"),
 			view_text(own->item, "address")));
 		return;
@@ -170,11 +170,11 @@ static void network_use(const struct search *search, u32 parts, int number)
 		if (p == search->count || !(parts >> p & 1))
 			continue;
 		for (size_t i = 0; i < 3; i++) {
-			json_object_set_new(objects[i], "use", json_string("heartbeat"));
+			json_object_set_new(objects[i], "use", utf8_string("heartbeat"));
 			json_object_set_new(objects[i], "routed_network", json_integer(number));
 		}
 		json_object_set_new(at->subnet, "why",
-				    json_sprintf("a part of routed network %d", number));
+				    utf8_sprintf("a part of routed network %d", number));
 		json_object_del(at->subnet, "route_fault");
 	}
 }

@@ -9,9 +9,9 @@
 
 static void set_use(json_t *object, const char *use, const char *why)
 {
-	json_object_set_new(object, "use", json_string(use));
+	json_object_set_new(object, "use", utf8_string(use));
 	if (why)
-		json_object_set_new(object, "why", json_string(why));
+		json_object_set_new(object, "why", utf8_string(why));
 }
 
 static bool is_used(const json_t *object)
@@ -80,13 +80,13 @@ static void add_address(struct survey *survey, struct survey_address *found)
 	base_str_print(name, sizeof(name), "%s/%u", text, network.prefix_len);
 	found->subnet = view_find(survey->report, "subnets", name);
 	if (!found->subnet) {
-		found->subnet = json_pack("{s:s,s:i,s:[],s:b}", "name", name,
+		found->subnet = utf8_pack("{s:s,s:i,s:[],s:b}", "name", name,
 					  "family", network.family, "nodes", "probed", false);
 		json_array_append_new(json_object_get(survey->report, "subnets"), found->subnet);
 	}
 	json_array_append(json_object_get(found->subnet, "nodes"),
 			  json_object_get(found->node, "name"));
-	json_object_set_new(found->item, "subnet", json_string(name));
+	json_object_set_new(found->item, "subnet", utf8_string(name));
 	if (base_json_flag(found->item, "assumed"))
 		json_object_set_new(found->subnet, "assumed", json_true());
 	/* The bridges of container and VM managers look like this. */

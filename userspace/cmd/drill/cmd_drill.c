@@ -16,7 +16,7 @@ static void progress_show(void *arg, json_t *progress)
 json_t *drill_call(struct drill *drill, const char *node, const char *op, json_t *args)
 {
 	json_auto_t *reply = NULL, *whole = !node ? args :
-		json_pack("{s:s,s:s,s:o}", "node", node, "op", op, "args", args);
+		utf8_pack("{s:s,s:s,s:o}", "node", node, "op", op, "args", args);
 	const struct ipc_call call = {
 		.op = node ? "node-call" : op, .args = whole, .timeout_ns = SILENCE_NS,
 		.progress = progress_show,
@@ -85,7 +85,7 @@ bool drill_fail(struct drill *drill, const char *fault, const char *node, const 
 
 	if (json_object_get(drill->step, "result"))
 		return false;
-	json_object_update_new(drill->step, json_pack("{s:s,s:s,s:s}", "result", "failed",
+	json_object_update_new(drill->step, utf8_pack("{s:s,s:s,s:s}", "result", "failed",
 						      "fault", fault, "failed_on", node));
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);

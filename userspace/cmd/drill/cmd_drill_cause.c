@@ -378,7 +378,7 @@ static void evidence_add(const struct drill_case *c, const char *words)
 		json_array_foreach(lines, at, known)
 			wanted &= !strstr(json_string_value(known), end);
 		if (wanted && json_array_size(lines) < EVIDENCE_MAX)
-			json_array_append_new(lines, json_string(line));
+			json_array_append_new(lines, utf8_string(line));
 	}
 }
 
@@ -404,13 +404,13 @@ static void ruled_out_add(const struct drill_case *c)
 	drill_network_rule_out(c, list);
 	if (c->bad && !drill_fact_first(c->bad, "holder") &&
 	    (drill_fact_first(c->needs, "port") || drill_fact_first(c->needs, "udp")))
-		json_array_append_new(list, json_sprintf(
+		json_array_append_new(list, utf8_sprintf(
 			"no other program on %s has a port of the service", c->node));
 	if (c->bad && !drill_fact_first(c->bad, "full"))
-		json_array_append_new(list, json_sprintf("no file system of %s is full", c->node));
+		json_array_append_new(list, utf8_sprintf("no file system of %s is full", c->node));
 	if (c->good && drill_fact_first(c->good, "uid") &&
 	    json_equal(json_object_get(c->good, "uid"), json_object_get(c->bad, "uid")))
-		json_array_append_new(list, json_sprintf(
+		json_array_append_new(list, utf8_sprintf(
 			"the service's users have the same IDs on %s and %s", c->node, c->model));
 }
 
@@ -428,9 +428,9 @@ static void rest_explain(const struct drill_case *c, const char *said)
 	if (client && drill_network_deaf(c)) {
 		observed = base_json_text_copy(c->step, "cause");
 	} else if (said && !client) {
-		observed = json_sprintf("On %s the service reports: %s", c->node, said);
+		observed = utf8_sprintf("On %s the service reports: %s", c->node, said);
 	} else {
-		observed = json_string("The cause is unknown.");
+		observed = utf8_string("The cause is unknown.");
 		ruled_out_add(c);
 	}
 	cause(c, "%s", json_string_value(observed));

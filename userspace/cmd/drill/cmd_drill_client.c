@@ -163,7 +163,7 @@ static json_t *obstacle_find(struct drill *drill, const char *node)
 	if (tally.served || (strcmp(tally.why, "exit 126") && strcmp(tally.why, "exit 127") &&
 			     !drill_says(tally.said, MISSING)))
 		return NULL;
-	return json_sprintf("%s%s%s", tally.why, *tally.said ? ": " : "", tally.said);
+	return utf8_sprintf("%s%s%s", tally.why, *tally.said ? ": " : "", tally.said);
 }
 
 bool drill_client_check(struct drill *drill)
@@ -177,7 +177,7 @@ bool drill_client_check(struct drill *drill)
 		json_t *obstacle = obstacle_find(drill, node->name);
 
 		if (obstacle)
-			json_object_set_new(drill->clientless, node->name, obstacle);
+			utf8_object_set_new(drill->clientless, node->name, obstacle);
 	}
 	json_array_foreach(drill->steps, at, step) {
 		const char *place = drill_client_node(drill, view_text(step, "node"));

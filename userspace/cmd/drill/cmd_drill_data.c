@@ -9,7 +9,7 @@
 #define WARNINGS_MAX	12
 #define SHARED_TYPES	"nfs|cifs|smb|gfs2|ocfs2|ceph|gluster|lustre|gpfs|beegfs|vxfs|virtiofs|9p"
 
-#define remark(usage, ...)	json_array_append_new((usage)->remarks, json_sprintf(__VA_ARGS__))
+#define remark(usage, ...)	json_array_append_new((usage)->remarks, utf8_sprintf(__VA_ARGS__))
 #define each_node(usage, node) \
 	for (const char *node = json_object_iter_key(json_object_iter((usage)->running)); node; \
 	     node = json_object_iter_key(json_object_iter_next((usage)->running, \

@@ -83,12 +83,12 @@ json_t *drill_facts_all(const struct drill *drill)
 
 static json_t *words_of(const char *verb, json_t *facts)
 {
-	json_t *names, *words = json_pack("[s,s]", SCRIPT, verb);
+	json_t *names, *words = utf8_pack("[s,s]", SCRIPT, verb);
 	const char *kind;
 
 	json_object_foreach(facts, kind, names)
 		drill_each_fact(facts, kind, name)
-			json_array_append_new(words, json_sprintf("%s:%s", kind, name));
+			json_array_append_new(words, utf8_sprintf("%s:%s", kind, name));
 	return words;
 }
 
@@ -102,7 +102,7 @@ void drill_facts_send(struct drill *drill, const char *node, const char *verb, j
 		json_array_set_new(words, at, ipc_bytes_of_text(json_string_value(word)));
 	remote_id(id);
 	json_decref(remote_call(drill_node(drill, node), "start",
-				json_pack("{s:s,s:o}", "id", id, "argv", words), START_S));
+				utf8_pack("{s:s,s:o}", "id", id, "argv", words), START_S));
 }
 
 static int output_take(void *out, int fd, const char *data, size_t size)

@@ -12,7 +12,7 @@
 
 #define JOIN_S		600
 
-#define add(list, ...) json_array_append_new(list, json_sprintf(__VA_ARGS__))
+#define add(list, ...) json_array_append_new(list, utf8_sprintf(__VA_ARGS__))
 
 /* ---- the plan ---- */
 
@@ -67,7 +67,7 @@ static int health_check(struct drill_fence *fence)
 
 static int moves_note(struct drill *drill)
 {
-	json_auto_t *preview = drill_call(drill, NULL, "preview", json_pack(
+	json_auto_t *preview = drill_call(drill, NULL, "preview", utf8_pack(
 		"{s:s,s:{s:s}}", "op", "standby", "args", "node", drill->name));
 	const json_t *effect;
 	size_t at;
@@ -84,7 +84,7 @@ static int moves_note(struct drill *drill)
 
 static json_t *step_add(struct drill *drill, const char *action)
 {
-	json_t *step = json_pack("{s:s,s:s}", "action", action, "node", drill->name);
+	json_t *step = utf8_pack("{s:s,s:s}", "action", action, "node", drill->name);
 
 	json_array_append_new(drill->steps, step);
 	return step;
@@ -146,7 +146,7 @@ static void halt(struct drill_fence *fence)
 	}
 	if (drill_interrupted(drill))
 		return;
-	answer = drill_call(drill, name, "cmcld", json_pack("{s:s,s:{}}", "op", "leave", "args"));
+	answer = drill_call(drill, name, "cmcld", utf8_pack("{s:s,s:{}}", "op", "leave", "args"));
 	if (answer) {
 		cmd_halted(name);
 		drill_machine_halt(fence);

@@ -21,7 +21,7 @@ unsigned int drill_copy_s(const struct drill *drill)
 static bool pause_find(struct drill *drill, time_t since, u64 *pause_ms)
 {
 	json_auto_t *answer = drill_call(drill, drill->remote.self->name, "events",
-					 json_pack("{s:I}", "since", (json_int_t)since));
+					 utf8_pack("{s:I}", "since", (json_int_t)since));
 	u64 run = (u64)base_json_int(drill_package(drill, drill->name), "run");
 	const json_t *event;
 	size_t at;

@@ -28,7 +28,7 @@ bool drill_fence_remedy(struct drill_fence *fence, const char *format, ...)
 		return false;
 	json_object_set(step, "cause", json_object_get(step, "seen"));
 	va_start(args, format);
-	json_object_set_new(step, "remedy", json_vsprintf(format, args));
+	json_object_set_new(step, "remedy", utf8_vsprintf(format, args));
 	va_end(args);
 	return false;
 }
@@ -50,7 +50,7 @@ json_t *drill_device_ask(struct drill_fence *fence, const struct conf_node *node
 			 const char *action, u64 stop_ms)
 {
 	struct drill *drill = fence->drill;
-	json_auto_t *reply = NULL, *args = json_pack(
+	json_auto_t *reply = NULL, *args = utf8_pack(
 		"{s:s,s:s,s:i,s:I}", "node", node->name, "action", action, "device", device,
 		"stop_ms", (json_int_t)stop_ms);
 	const struct ipc_call call = {
@@ -96,7 +96,7 @@ void drill_device_verdict(struct drill_fence *fence, const struct conf_node *nod
 	struct drill *drill = fence->drill;
 
 	if (!passed)
-		json_array_append_new(drill->remarks, json_sprintf(
+		json_array_append_new(drill->remarks, utf8_sprintf(
 			"The cluster does not use %s of %s until it passes a drill, or its "
 			"parameters change.", agent, node->name));
 	for (u16 i = 0; i < cluster->node_count; i++) {
@@ -105,11 +105,11 @@ void drill_device_verdict(struct drill_fence *fence, const struct conf_node *nod
 
 		if (&cluster->node[i] == node)
 			continue;
-		answer = drill_call(drill, user, "fence", json_pack(
+		answer = drill_call(drill, user, "fence", utf8_pack(
 			"{s:s,s:s,s:i}", "node", node->name,
 			"action", passed ? "proved" : "disproved", "device", device));
 		if (!answer)
-			json_array_append_new(drill->remarks, json_sprintf(
+			json_array_append_new(drill->remarks, utf8_sprintf(
 				"%s has not saved the result for %s of %s: %s", user, agent,
 				node->name, drill->error));
 	}
@@ -141,7 +141,7 @@ bool drill_machine_halt(struct drill_fence *fence)
 	while (drill_machine_shell(fence, CMCLD_HAS_ENDED) || !drill_look(drill) ||
 	       drill_is_member(drill, name)) {
 		json_decref(drill_call(drill, name, "cmcld",
-				       json_pack("{s:s,s:{}}", "op", "leave", "args")));
+				       utf8_pack("{s:s,s:{}}", "op", "leave", "args")));
 		if (cmd_wait_more(&wait, "waiting for %s to leave the cluster", name))
 			continue;
 		drill_fail(drill, "halt", name, "%s does not leave the cluster: %s", name,

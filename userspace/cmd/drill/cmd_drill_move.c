@@ -20,7 +20,7 @@ struct brake {
 static json_t *ask(const struct brake *brake, const char *op)
 {
 	json_auto_t *reply = NULL, *args = strcmp(op, "status") ?
-		json_pack("{s:s}", "package", brake->package) : NULL;
+		utf8_pack("{s:s}", "package", brake->package) : NULL;
 	const struct ipc_call call = {
 		.op = op, .args = args, .timeout_ns = DRILL_LONG_S * BASE_NS_PER_S,
 	};
@@ -67,7 +67,7 @@ bool drill_move_order(struct drill *drill, const char *node)
 		  !json_object_get(drill_package(drill, drill->name), "primary_of") &&
 		  !pthread_create(&thread, NULL, watch, &brake);
 	moved = drill_order(drill, "movepkg",
-			    json_pack("{s:s,s:s}", "package", drill->name, "node", node));
+			    utf8_pack("{s:s,s:s}", "package", drill->name, "node", node));
 	brake.over = true;
 	if (watched)
 		pthread_join(thread, NULL);

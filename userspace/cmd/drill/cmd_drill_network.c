@@ -24,7 +24,7 @@ static bool accepts(const char *listener, const json_t *needs)
 static void ports_add(json_t *ports, const json_t *needs, const json_t *seen, const char *kind)
 {
 	drill_each_fact(needs, kind, number) {
-		json_auto_t *port = json_sprintf("%s/%s", number, *kind == 'u' ? "udp" : "tcp");
+		json_auto_t *port = utf8_sprintf("%s/%s", number, *kind == 'u' ? "udp" : "tcp");
 		const char *hosts = drill_fact(seen, "socket", json_string_value(port));
 
 		if ((!hosts || drill_socket_is_reachable(hosts, needs)) &&
@@ -67,7 +67,7 @@ static void firewall_look(struct drill *drill, const char *node, const json_t *p
 
 		if (rule) {
 			drill_fact_add(seen, "closed", port, rule);
-			json_object_set(rules, port, json_object_get(facts, "rule"));
+			utf8_object_set(rules, port, json_object_get(facts, "rule"));
 		}
 		json_object_del(facts, "rule");
 		json_object_update(seen, facts);
@@ -131,7 +131,7 @@ void drill_network_look(struct drill *drill, const json_t *step, json_t *seen)
 	if (!conf_probe_parse(drill->probe, strlen(drill->probe), &probe) && probe.port) {
 		base_str_print(number, sizeof(number), "%u", probe.port);
 		drill_fact_add(seen, "asked", number, "");
-		json_array_append_new(ports, json_sprintf("%s/tcp", number));
+		json_array_append_new(ports, utf8_sprintf("%s/tcp", number));
 	} else {
 		ports_add(ports, needs, seen, "port");
 		ports_add(ports, needs, seen, "udp");

@@ -2,7 +2,7 @@
 #include "cmd_drill_network_cause.h"
 #include "cmd_drill_rule.h"
 
-#define append(list, ...)	json_array_append_new(list, json_sprintf(__VA_ARGS__))
+#define append(list, ...)	json_array_append_new(list, utf8_sprintf(__VA_ARGS__))
 
 static bool client_looped(const struct drill_case *c)
 {

@@ -71,7 +71,7 @@ void drill_phases_set(json_t *step, const json_t *events, s64 end_us)
 	list = json_array();
 	for (phase = 0; phase < PHASES; phase++)
 		if (took_us[phase])
-			json_array_append_new(list, json_pack(
+			json_array_append_new(list, utf8_pack(
 				"{s:s,s:s,s:I}", "name", phases[phase].name, "text",
 				phases[phase].text, "time_us", (json_int_t)took_us[phase]));
 	json_object_set_new(step, "phases", list);

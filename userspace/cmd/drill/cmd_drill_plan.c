@@ -15,14 +15,14 @@
 /* For a package that is just starting, or a replica that is nearly current. */
 #define PATIENCE_NS	(30 * BASE_NS_PER_S)
 
-#define note(drill, ...) json_array_append_new((drill)->notes, json_sprintf(__VA_ARGS__))
+#define note(drill, ...) json_array_append_new((drill)->notes, utf8_sprintf(__VA_ARGS__))
 
 /* ---- the packages that are concerned ---- */
 
 static void party_add(struct drill *drill, const char *name)
 {
 	if (*name && !base_json_has(drill->party, name))
-		json_array_append_new(drill->party, json_string(name));
+		json_array_append_new(drill->party, utf8_string(name));
 }
 
 /* Packages that need @member, and failover packages that @member needs on its own node. */
@@ -131,7 +131,7 @@ static int health_check(struct drill *drill)
 
 static json_t *step_add(struct drill *drill, const char *action, const char *node)
 {
-	json_t *step = json_pack("{s:s,s:s}", "action", action, "node", node);
+	json_t *step = utf8_pack("{s:s,s:s}", "action", action, "node", node);
 
 	json_array_append_new(drill->steps, step);
 	drill_set(step, "text", "%s %s%s", action, !strcmp(action, "move") ? "to " :
@@ -148,7 +148,7 @@ static void optional_add(struct drill *drill, const char *action, const char *no
 static void effects_add(struct drill *drill, const char *node)
 {
 	json_auto_t *preview = drill_call(drill, NULL, "preview",
-					  json_pack("{s:s,s:{s:s,s:s}}", "op", "movepkg", "args",
+					  utf8_pack("{s:s,s:{s:s,s:s}}", "op", "movepkg", "args",
 						    "package", drill->name, "node", node));
 	const json_t *effect;
 	size_t at;
@@ -208,7 +208,7 @@ static void crashes_add(struct drill *drill, const char *node)
 			continue;
 		json_object_update_new(
 			kill_add(drill, package, i, node, "crash"),
-			json_pack("{s:b,s:b}", "main_only", true, "if_needed",
+			utf8_pack("{s:b,s:b}", "main_only", true, "if_needed",
 				  true));
 		optional_add(drill, "move", node);
 	}
@@ -278,7 +278,7 @@ static void failback_bar(struct drill *drill, const json_t *package)
 		return;
 	json_array_foreach(json_object_get(package, "nodes"), at, node)
 		if (base_json_flag(node, "switching"))
-			json_array_append_new(drill->barred, json_sprintf(
+			json_array_append_new(drill->barred, utf8_sprintf(
 				"%s %s", view_text(package, "name"), view_text(node, "name")));
 	note(drill, "%s has automatic failback, so its other nodes are disabled while it is away "
 	     "from %s.", view_text(package, "name"), drill->home);

@@ -191,7 +191,7 @@ static const char *bystander_lost(struct drill_fence *fence)
 static void off_watch(struct drill_fence *fence, u8 device, struct pulse *pulse)
 {
 	json_auto_t *reply = drill_device_ask(fence, fence->node, device, "off", 0);
-	json_auto_t *why = json_string(*fence->drill->error ? fence->drill->error :
+	json_auto_t *why = utf8_string(*fence->drill->error ? fence->drill->error :
 				       "it says that the machine was off already");
 	const struct cmd_wait wait = cmd_wait_begin(timeout_ns(fence) + STILL_NS);
 	const char *name = fence->node->name, *lost;
@@ -227,7 +227,7 @@ static void measurement_save(struct drill_fence *fence, u8 device, const struct 
 	json_auto_t *reply = drill_device_ask(fence, fence->node, device, "measured", stop_ms);
 	struct drill *drill = fence->drill;
 
-	json_object_update_new(drill->step, json_pack(
+	json_object_update_new(drill->step, utf8_pack(
 		"{s:I,s:I}", "stop_us", (json_int_t)stop_ms * 1000,
 		"confirmed_us", (json_int_t)confirmed_ms * 1000));
 	drill_set(drill->step, "note", "stopped after %.2f s, confirmed after %.2f s",

@@ -27,7 +27,7 @@ static int lock(void)
 static int node_ask(struct drill *drill, struct remote_node *node, bool lead)
 {
 	json_auto_t *rolling = NULL, *answer = drill_call(drill, node->name, "drill",
-		json_pack("{s:s}", "package", drill->name));
+		utf8_pack("{s:s}", "package", drill->name));
 	json_t *last = json_object_get(answer, "last");
 	bool self = node == drill->remote.self;
 
@@ -85,9 +85,9 @@ void drill_mark(struct drill *drill, const char *action, const char *node, const
 
 	json_object_foreach(drill->before, name, was)
 		if (limit_s)
-			json_array_append_new(packages, json_string(name));
+			json_array_append_new(packages, utf8_string(name));
 	remote_id(id);
-	members_tell(drill, json_pack("{s:{s:s,s:s,s:s,s:s*,s:o,s:i}}", "mark", "id", id,
+	members_tell(drill, utf8_pack("{s:{s:s,s:s,s:s,s:s*,s:o,s:i}}", "mark", "id", id,
 				      "action", action, "node", node, "service", service,
 				      "packages", packages, "limit_s",
 				      (int)(limit_s < MARK_MAX_S ? limit_s : MARK_MAX_S)));
@@ -107,11 +107,11 @@ static json_t *passed_json(const struct drill *drill, json_int_t now_us)
 	json_array_foreach(drill->steps, at,
 			   item) if (base_json_is(item, "result", "skipped"))
 		json_array_append_new(
-			skipped, json_sprintf("%s: %s", view_text(item, "text"),
+			skipped, utf8_sprintf("%s: %s", view_text(item, "text"),
 					      view_text(item, "note")));
 	json_array_foreach(drill->warnings, at, item)
 		json_array_append_new(warnings, base_json_text_copy(item, "text"));
-	passed = json_pack("{s:I,s:O,s:b,s:b,s:i,s:o,s:o,s:O*}", "time_us", now_us, "digest",
+	passed = utf8_pack("{s:I,s:O,s:b,s:b,s:i,s:o,s:o,s:O*}", "time_us", now_us, "digest",
 			   drill->digest, "client", *drill->probe, "reset", drill->reset, "skipped",
 			   (int)json_array_size(skipped), "skipped_steps", skipped, "warnings",
 			   warnings, "checked", drill->checked);
@@ -126,14 +126,14 @@ void drill_record_save(struct drill *drill, const char *result, bool restored)
 
 	json_object_set_new(last, "serial", json_integer(base_json_int(last, "serial") + 1));
 	if (result)
-		json_object_update_new(last, json_pack("{s:s,s:I}", "result", result,
+		json_object_update_new(last, utf8_pack("{s:s,s:I}", "result", result,
 						       "time_us", now_us));
 	if (result && !strcmp(result, "passed"))
 		json_object_set_new(last, "passed", passed_json(drill, now_us));
 	json_object_del(last, "undo");
 	if (!restored)
-		json_object_set_new(last, "undo", json_pack("{s:O,s:O}", "before", drill->before,
+		json_object_set_new(last, "undo", utf8_pack("{s:O,s:O}", "before", drill->before,
 							    "barred", drill->barred));
-	if (!members_tell(drill, json_pack("{s:{s:O}}", "drills", drill->name, last)))
+	if (!members_tell(drill, utf8_pack("{s:{s:O}}", "drills", drill->name, last)))
 		cmd_error("warning: no node has saved the state of this drill");
 }

@@ -179,7 +179,7 @@ static void json_print(const struct drill *drill, json_t *report)
 
 void drill_report(const struct drill *drill, const char *result, json_t *unrestored)
 {
-	json_auto_t *report = json_pack(
+	json_auto_t *report = utf8_pack(
 		"{s:s,s:s,s:O,s:O,s:O*,s:O,s:O,s:O*}", "package", drill->name,
 		"result", result, "notes", drill->notes, "steps", drill->steps,
 		"unrestored", unrestored, "warnings", drill->warnings,
@@ -205,7 +205,7 @@ void drill_report(const struct drill *drill, const char *result, json_t *unresto
 
 void drill_fence_report(const struct drill *drill, const char *result, json_t *unrestored)
 {
-	json_auto_t *report = json_pack(
+	json_auto_t *report = utf8_pack(
 		"{s:s,s:s,s:O,s:O,s:O*,s:O}", "node", drill->name, "result", result,
 		"notes", drill->notes, "steps", drill->steps, "unrestored", unrestored,
 		"remarks", drill->remarks);

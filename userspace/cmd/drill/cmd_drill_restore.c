@@ -28,7 +28,7 @@ void drill_remember(struct drill *drill, const char *name)
 		if (base_json_flag(node, "current"))
 			json_array_append(places, json_object_get(node, "name"));
 	}
-	json_object_set_new(drill->before, name, json_pack(
+	utf8_object_set_new(drill->before, name, utf8_pack(
 		"{s:o,s:o,s:b,s:I}", "places", places, "enabled", enabled,
 		"auto_run", base_json_flag(package, "auto_run"), "starts", drill_starts(package)));
 }
@@ -56,7 +56,7 @@ static const char *taboo(const struct drill *drill, const json_t *package)
 
 static bool switch_set(struct drill *drill, const char *package, const char *node, bool enable)
 {
-	return drill_order(drill, "modpkg", json_pack("{s:s,s:s*,s:b}", "package", package,
+	return drill_order(drill, "modpkg", utf8_pack("{s:s,s:s*,s:b}", "package", package,
 						      "node", node, "enable", enable));
 }
 
@@ -118,7 +118,7 @@ void drill_bar(struct drill *drill, const char *node)
 			json_object_get(drill->before, name), "places"), drill->home)) ||
 		    !base_json_flag(view_find(package, "nodes", node), "switching"))
 			continue;
-		json_array_append_new(drill->barred, json_sprintf("%s %s", name, node));
+		json_array_append_new(drill->barred, utf8_sprintf("%s %s", name, node));
 		switch_set(drill, name, node, false);
 	}
 	drill_record_save(drill, NULL, false);
@@ -188,7 +188,7 @@ static void place_restore(struct drill *drill, const char *name, const char *nod
 	package = drill_package(drill, name);
 	if (!taboo(drill, package) && !runs_on(package, node) &&
 	    !drill_order(drill, *drill_owner(drill, name) ? "movepkg" : "runpkg",
-			 json_pack("{s:s,s:s}", "package", name, "node", node)))
+			 utf8_pack("{s:s,s:s}", "package", name, "node", node)))
 		drill_set(json_object_get(drill->before, name), "why", "%s", drill->error);
 	drill_await_rest(drill);
 }
@@ -229,7 +229,7 @@ static void counters_reset(struct drill *drill, const char *name, const json_t *
 		json_array_foreach(json_object_get(package, "services"), k, service)
 			if (base_json_flag(node, "current") && has_restarts(package, was))
 				json_decref(cluster_ask(view_text(node, "name"), "resetcount",
-					json_pack("{s:s,s:s}", "package", name,
+					utf8_pack("{s:s,s:s}", "package", name,
 						  "service", view_text(service, "name"))));
 }
 
@@ -240,7 +240,7 @@ static void differences_add(const struct drill *drill, const char *name, json_t 
 	size_t at;
 
 	if (taboo(drill, package)) {
-		json_array_append_new(list, json_sprintf("%s was left as it is, because %s; see "
+		json_array_append_new(list, utf8_sprintf("%s was left as it is, because %s; see "
 							 "cmwhy %s",
 							 name, taboo(drill, package), name));
 		return;
@@ -250,23 +250,23 @@ static void differences_add(const struct drill *drill, const char *name, json_t 
 
 		if (base_json_has(json_object_get(was, "places"), place) &&
 		    !runs_on(package, place))
-			json_array_append_new(list, json_sprintf(
+			json_array_append_new(list, utf8_sprintf(
 				"%s is not back on %s: %s", name, place,
 				!drill_is_member(drill, place) ? "the node is no member" :
 				base_json_text_or(was, "why", view_text(package, "why"))));
 		if (is_to_enable(drill, name, node))
-			json_array_append_new(list, json_sprintf("%s is still disabled on %s", name,
+			json_array_append_new(list, utf8_sprintf("%s is still disabled on %s", name,
 								 place));
 	}
 	if (has_restarts(package, was))
-		json_array_append_new(list, json_sprintf("a restart counter of %s is not 0", name));
+		json_array_append_new(list, utf8_sprintf("a restart counter of %s is not 0", name));
 }
 
 static void halt_repeat(struct drill *drill, const char *name, const json_t *run, const char *node)
 {
 	if (view_is(run, "state", "halt_aborted"))
 		drill_order(drill, "haltpkg",
-			    json_pack("{s:s,s:s*}", "package", name, "node", node));
+			    utf8_pack("{s:s,s:s*}", "package", name, "node", node));
 }
 
 /* With --restore the administrator says that the stop is repaired. A halt shows whether it is. */

@@ -87,11 +87,11 @@ static void sources_judge(const struct drill_usage *usage, const json_t *facts)
 		    strcmp(drill_fact(facts, "socket", port) ?: "", "*"))
 			continue;
 		if (learns_everywhere(usage, port))
-			json_array_append_new(usage->remarks, json_sprintf(
+			json_array_append_new(usage->remarks, utf8_sprintf(
 				"Port %s is open on all addresses. The service asks to which of "
 				"them a request was sent, so it can answer from that one.", port));
 		else if (usage->command)
-			json_array_append_new(usage->remarks, json_sprintf(
+			json_array_append_new(usage->remarks, utf8_sprintf(
 				"Port %s is open on all addresses. Requests that the client has "
 				"not sent may be answered from the node's own address, unless the "
 				"package has \"ip_source yes\".", port));

@@ -43,7 +43,7 @@ static bool check(struct drill *drill, const char *node)
 static bool target_check(struct drill *drill, const char *name, const char *node)
 {
 	json_auto_t *answer = drill_call(drill, node, "verify-package",
-					 json_pack("{s:s}", "package", name));
+					 utf8_pack("{s:s}", "package", name));
 	const json_t *error =
 		base_json_find(json_object_get(answer, "faults"), "severity", "error");
 
@@ -79,7 +79,7 @@ static bool move(struct drill *drill, const char *node)
 		return false;
 	/* A failback may have done the work. */
 	if (strcmp(drill_owner(drill, drill->name), node) && !drill_move_order(drill, node))
-		error = json_string(drill->error);
+		error = utf8_string(drill->error);
 	if (!error || !drill_watch(drill))
 		return !error && drill_await_rest(drill);
 	if (view_is(drill_package(drill, drill->name), "cause", "failback") &&
@@ -136,7 +136,7 @@ static bool reset_prepare(struct drill *drill, const char *name)
 	if (drill_interrupted(drill))
 		return false;
 	json_decref(drill_facts_ask(drill, name, "excuse", NULL));
-	json_object_set(drill->boot, name, json_object_get(answer, "boot"));
+	utf8_object_set(drill->boot, name, json_object_get(answer, "boot"));
 	return true;
 }
 
@@ -174,7 +174,7 @@ static bool notice_await(struct drill *drill, const char *node, json_t *service,
 	const struct cmd_wait wait = cmd_wait_begin(drill_notice_s(drill) * BASE_NS_PER_S);
 	const char *name = view_text(drill->step, "package");
 	json_int_t starts = drill_starts(drill_package(drill, name));
-	json_auto_t *victim = json_sprintf(base_json_flag(drill->step, "main_only") ?
+	json_auto_t *victim = utf8_sprintf(base_json_flag(drill->step, "main_only") ?
 					   "main process of %s was" : "processes of %s were",
 					   view_text(drill->step, "service"));
 
@@ -194,7 +194,7 @@ static bool notice_await(struct drill *drill, const char *node, json_t *service,
 			   "still shows the service as up", json_string_value(victim),
 			   drill_notice_s(drill));
 	drill_mark(drill, "move", node, NULL, MOVE_S);
-	if (drill_order(drill, "restartpkg", json_pack("{s:s,s:s}", "package", name, "node", node)))
+	if (drill_order(drill, "restartpkg", utf8_pack("{s:s,s:s}", "package", name, "node", node)))
 		return base_json_flag(drill->step, "survived");
 	cmd_error("%s could not be restarted: %s", name, drill->error);
 	return drill_fail(drill, "down", node, "%s", drill->error);
@@ -246,7 +246,7 @@ static void fail_fast_await(struct drill *drill, const json_t *before, const cha
 		 !view_is(drill_package(drill, name), "state", "halt_aborted"))
 		/* This clears the count for fail_fast_limit. */
 		drill_order(drill, "modpkg",
-			    json_pack("{s:s,s:b}", "package", name, "enable", true));
+			    utf8_pack("{s:s,s:b}", "package", name, "enable", true));
 }
 
 /* A halt that fails after the kill is the drill's result.  Return: false if it may reset. */
@@ -257,7 +257,7 @@ static bool packages_attend(struct drill *drill, const char *node, unsigned int 
 	bool all = true;
 
 	json_object_foreach(drill->before, name, was) {
-		json_auto_t *answer = cluster_ask(node, "attendpkg", json_pack(
+		json_auto_t *answer = cluster_ask(node, "attendpkg", utf8_pack(
 			"{s:s,s:i}", "package", name, "seconds", (int)seconds));
 
 		all &= answer ||
@@ -365,7 +365,7 @@ static void logs_mark(struct drill *drill, const char *node)
 		if (drill_is_member(drill, name) &&
 		    (anywhere || !strcmp(name, node) || !strcmp(name, drill->home) ||
 		     !strcmp(name, drill_owner(drill, drill->name))))
-			json_object_set_new(drill->marks, name,
+			utf8_object_set_new(drill->marks, name,
 					    drill_facts_ask(drill, name, "mark", facts));
 	}
 }
@@ -409,7 +409,7 @@ static void phases_add(struct drill *drill, const struct drill_tally *tally, tim
 	remote_each_chosen(&drill->remote, node) {
 		json_auto_t *answer = !drill_is_member(drill, node->name) ? NULL :
 			drill_call(drill, node->name, "events",
-				   json_pack("{s:I}", "since", (json_int_t)since));
+				   utf8_pack("{s:I}", "since", (json_int_t)since));
 
 		json_array_foreach(json_object_get(answer, "events"), at, event) {
 			const json_t *fields = json_object_get(event, "fields");
@@ -439,7 +439,7 @@ static bool observe(struct drill *drill, const struct action *action, const char
 		struct drill_tally tally = drill_client_tally(client);
 
 		json_object_update_new(drill->step,
-				       json_pack("{s:I,s:i,s:i,s:b}", "outage_us",
+				       utf8_pack("{s:I,s:i,s:i,s:b}", "outage_us",
 						 (json_int_t)tally.outage_ms * 1000, "attempts",
 						 tally.attempts, "errors", tally.errors, "served",
 						 tally.served));
@@ -517,7 +517,7 @@ bool drill_step(struct drill *drill, json_t *step)
 void drill_return_check(struct drill *drill, json_t *unrestored)
 {
 	const char *place = drill_client_node(drill, drill->home);
-	json_auto_t *step = json_pack("{s:s}", "client_node", place);
+	json_auto_t *step = utf8_pack("{s:s}", "client_node", place);
 	struct drill_client *client;
 
 	if (drill_starts(drill_package(drill, drill->name)) ==

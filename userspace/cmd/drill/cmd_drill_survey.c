@@ -10,7 +10,7 @@
 /* A service without a probe may open its ports long after its start. */
 #define PORTS_NS	(15 * BASE_NS_PER_S)
 
-#define append(list, ...)	json_array_append_new(list, json_sprintf(__VA_ARGS__))
+#define append(list, ...)	json_array_append_new(list, utf8_sprintf(__VA_ARGS__))
 
 static void seconds_add(json_t *facts, const char *kind, u64 seconds)
 {
@@ -47,9 +47,9 @@ void drill_survey(struct drill *drill, const char *node)
 	json_object_del(known, "steady");
 	json_object_foreach(known, kind, names) {
 		json_object_update(names, json_object_get(facts, kind));
-		json_object_set(facts, kind, names);
+		utf8_object_set(facts, kind, names);
 	}
-	json_object_set(drill->running, node, facts);
+	utf8_object_set(drill->running, node, facts);
 }
 
 static const char *port_missing(struct drill *drill, const char *node, json_t *request)
@@ -78,7 +78,7 @@ void drill_survey_move(struct drill *drill, const char *from, const char *node)
 	json_decref(request);
 	request = request_of(drill);
 	seconds_add(request, "idle", drill->settle_s);
-	json_object_set_new(drill->idle, from, drill_facts_ask(drill, from, "changes", request));
+	utf8_object_set_new(drill->idle, from, drill_facts_ask(drill, from, "changes", request));
 }
 
 static const char *client_text(const struct drill *drill)
@@ -166,5 +166,5 @@ void drill_survey_judge(struct drill *drill)
 		append(drill->remarks, "Files and sockets inside of containers were not checked.");
 	json_array_foreach(drill->accepted, at, item)
 		append(drill->remarks, "%s was accepted with --accept.", json_string_value(item));
-	drill->checked = json_sprintf("%s %s", client_text(drill), comparison_text(&usage));
+	drill->checked = utf8_sprintf("%s %s", client_text(drill), comparison_text(&usage));
 }

@@ -12,7 +12,7 @@ void drill_set(json_t *object, const char *member, const char *format, ...)
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
-	json_object_set_new(object, member, json_string(text));
+	utf8_object_set_new(object, member, utf8_string(text));
 }
 
 bool drill_says(const char *line, const char *words)
@@ -39,13 +39,13 @@ bool drill_is_below(const char *path, const char *directory)
 
 void drill_fact_add(json_t *facts, const char *kind, const char *name, const char *value)
 {
-	/* json_string() repairs text that is not UTF-8. */
-	json_auto_t *key = json_string(name);
+	/* utf8_string() repairs text that is not UTF-8. */
+	json_auto_t *key = utf8_string(name);
 
 	if (!json_object_get(facts, kind))
-		json_object_set_new(facts, kind, json_object());
-	json_object_set_new(json_object_get(facts, kind), json_string_value(key),
-			    json_string(value));
+		utf8_object_set_new(facts, kind, json_object());
+	utf8_object_set_new(json_object_get(facts, kind), json_string_value(key),
+			    utf8_string(value));
 }
 
 const char *drill_fact(const json_t *facts, const char *kind, const char *name)

@@ -119,7 +119,7 @@ static json_t *data_lack(struct drill *drill, const char *target, const json_t *
 	}
 	*failed = NULL;
 	if (target && cmd_replica_lags(drill->status, drill_package(drill, drill->name), target))
-		return json_sprintf("the replica on %s may not be promoted", target);
+		return utf8_sprintf("the replica on %s may not be promoted", target);
 	return NULL;
 }
 
@@ -181,10 +181,10 @@ json_t *drill_lack(struct drill *drill)
 		if (json_object_get(package, "instances"))
 			continue;
 		if (service)
-			return json_sprintf("service %s has failed, and is not up again",
+			return utf8_sprintf("service %s has failed, and is not up again",
 					    view_text(service, "name"));
 		if (!view_is(package, "status", "up"))
-			return json_sprintf("%s did not stay up: %s", json_string_value(name),
+			return utf8_sprintf("%s did not stay up: %s", json_string_value(name),
 					    base_json_text_or(package, "waits",
 							      view_text(package, "why")));
 	}

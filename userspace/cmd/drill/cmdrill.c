@@ -105,7 +105,7 @@ static int accepted_add(struct drill *drill)
 		length--;
 	if (!length || length > COMMAND_MAX)
 		return cmd_usage_error("--accept needs a path below /, a port or a name");
-	json_array_append_new(drill->accepted, json_sprintf("%.*s", (int)length, optarg));
+	json_array_append_new(drill->accepted, utf8_sprintf("%.*s", (int)length, optarg));
 	return CMD_OK;
 }
 

@@ -24,7 +24,7 @@ static void cluster_write(FILE *out, const json_t *tree)
 	fprintf(out, "CLUSTER_NAME saved\nQS_HOST 198.51.100.1\nMAX_CONFIGURED_PACKAGES %d\n",
 		CONF_PACKAGES_MAX);
 	json_object_foreach(json_object_get(tree, "node:"), name, node)
-		json_object_set(sites, view_text(node, "site"), node);
+		utf8_object_set(sites, view_text(node, "site"), node);
 	json_object_foreach(sites, name, node)
 		copy(out, "SITE_NAME", node, "site");
 	json_decref(sites);

@@ -113,7 +113,7 @@ static int attribute_add(json_t *at, const char *path, const char *attribute, co
 	value = value_read(path, attribute, text, &allowed);
 	if (!value)
 		return cmd_error("line %u: %s=%s: write %s", number, attribute, text, allowed);
-	if (json_object_set_new(at, attribute, json_string(value)))
+	if (utf8_object_set_new(at, attribute, utf8_string(value)))
 		return cmd_error("out of memory");
 	return CMD_OK;
 }

@@ -63,7 +63,7 @@ int cmeval_main(int argc, char **argv)
 		return CMD_FAILED;
 	while (count--)
 		if (json_object_set_new(eval_part(tree, "node:", failing[count]), "status",
-					json_string("down")))
+					utf8_string("down")))
 			return cmd_error("%s has no node %s", argv[optind], failing[count]);
 	if (output && !freopen(output, "w", stdout))
 		return cmd_error("%s: %s", output, strerror(errno));

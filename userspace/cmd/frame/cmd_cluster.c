@@ -147,7 +147,7 @@ int cluster_node_call(const char *node, const char *op, json_t *args,
 {
 	struct ipc_call call = { .op = "node-call" };
 
-	call.args = json_pack("{s:s,s:s,s:o}", "node", node, "op", op, "args",
+	call.args = utf8_pack("{s:s,s:s,s:o}", "node", node, "op", op, "args",
 			      args ? args : json_object());
 	return call_path("cmclconfd", cmd_path(CMD_RUN, "cmclconfd.sock"), &call,
 			 result);
@@ -177,7 +177,7 @@ int cluster_node_answers(const char *node, bool *answers)
 	json_auto_t *reply = NULL;
 	int error;
 
-	call.args = json_pack("{s:s,s:s,s:{}}", "node", node, "op", "ping", "args");
+	call.args = utf8_pack("{s:s,s:s,s:{}}", "node", node, "op", "ping", "args");
 	error = ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply);
 	json_decref(call.args);
 	*answers = !error;
@@ -192,7 +192,7 @@ int cluster_remote_call(const char *node, const char *op, json_t *args,
 	if (!strcmp(node, cluster_self()))
 		return cluster_call(op, args, result);
 	return cluster_node_call(node, "cmcld",
-				 json_pack("{s:s,s:o}", "op", op, "args",
+				 utf8_pack("{s:s,s:o}", "op", op, "args",
 					   args ? args : json_object()),
 				 result);
 }
@@ -213,7 +213,7 @@ int cluster_preview(const char *node, const char *op, json_t *args)
 	json_auto_t *result = NULL;
 	int code;
 
-	code = cluster_remote_call(node, "preview", json_pack("{s:s, s:o}", "op", op, "args", args),
+	code = cluster_remote_call(node, "preview", utf8_pack("{s:s, s:o}", "op", op, "args", args),
 				   &result);
 	if (!code)
 		cluster_preview_print(result);
@@ -255,7 +255,7 @@ json_t *cluster_ask(const char *node, const char *op, json_t *args)
 
 	if (strcmp(node, cluster_self())) {
 		call.op = "node-call";
-		call.args = json_pack("{s:s,s:s,s:{s:s,s:o}}", "node", node, "op",
+		call.args = utf8_pack("{s:s,s:s,s:{s:s,s:o}}", "node", node, "op",
 				      "cmcld", "args", "op", op, "args", args ?: json_object());
 		path = cmd_path(CMD_RUN, "cmclconfd.sock");
 	}
@@ -390,7 +390,7 @@ json_t *cluster_nodes(void)
 	names = json_array();
 	for (i = 0; i < conf->cluster.node_count; i++)
 		json_array_append_new(names,
-				      json_string(conf->cluster.node[i].name));
+				      utf8_string(conf->cluster.node[i].name));
 	free(conf);
 	return names;
 }

@@ -27,7 +27,7 @@ static void silence_warn(const json_t *silent)
 
 void cmd_outdated_warn(void)
 {
-	json_auto_t *args = json_pack("{s:b}", "check", true), *reply = NULL;
+	json_auto_t *args = utf8_pack("{s:b}", "check", true), *reply = NULL;
 	const struct ipc_call call = { .op = "catch-up", .args = args, .timeout_ns = ANSWER_NS };
 	const json_t *newer, *silent;
 	int err;

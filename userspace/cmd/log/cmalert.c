@@ -41,7 +41,7 @@ static void print_addresses(const json_t *list)
 /* Return: the node's answer to "alert-get", or NULL. Only a member can be asked quickly. */
 static json_t *state_of(const char *node)
 {
-	json_auto_t *args = json_pack("{s:s, s:s}", "node", node, "op", "alert-get");
+	json_auto_t *args = utf8_pack("{s:s, s:s}", "node", node, "op", "alert-get");
 	const struct ipc_call call = { .op = "node-call", .args = args, .timeout_ns = ANSWER_NS };
 	json_t *reply = NULL;
 
@@ -115,7 +115,7 @@ static int show(const json_t *settings)
 static int deliver(const char *node, const char *channel, json_t *message, json_t *to)
 {
 	json_auto_t *answer = NULL;
-	int code = cluster_node_call(node, "alert-deliver", json_pack(
+	int code = cluster_node_call(node, "alert-deliver", utf8_pack(
 		"{s:s, s:O, s:O}", "channel", channel, "message", message, "to", to), &answer);
 
 	if (code)
@@ -148,7 +148,7 @@ static int test(const json_t *settings, const char *node, json_t *to)
 static int test_nodes(const struct conf *conf, const json_t *settings, const char *node,
 		      const char *package)
 {
-	json_auto_t *news = json_pack("{s:[{s:s*}]}", "takeovers", "package", package);
+	json_auto_t *news = utf8_pack("{s:[{s:s*}]}", "takeovers", "package", package);
 	json_auto_t *to = alert_recipients(settings, news);
 	int code = CMD_OK;
 

@@ -23,7 +23,7 @@ static int ask_here(json_t *args, json_t **nodes)
 	if (code)
 		return code;
 	json_object_set(result, "name", json_object_get(result, "node"));
-	*nodes = json_pack("[o]", result);
+	*nodes = utf8_pack("[o]", result);
 	return CMD_OK;
 }
 
@@ -90,7 +90,7 @@ void cmd_events_go_on(json_t *args, const json_t *nodes)
 	}
 	json_array_foreach(nodes, i, node)
 		if (*base_json_text(node, "cursor"))
-			json_object_set(after, base_json_text(node, "name"),
+			utf8_object_set(after, base_json_text(node, "name"),
 					json_object_get(node, "cursor"));
 }
 

@@ -41,7 +41,7 @@ static bool nodes_tell(const json_t *nodes, json_t *missing, bool first)
 		if (*error && !json_object_get(missing, name))
 			cmd_error("warning: the output of node %s is missing: %s", name, error);
 		if (*error)
-			json_object_set_new(missing, name, json_true());
+			utf8_object_set_new(missing, name, json_true());
 		else
 			json_object_del(missing, name);
 		if (first && base_json_flag(node, "cut"))

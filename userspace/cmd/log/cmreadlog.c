@@ -200,7 +200,7 @@ static int set_time(struct options *options, const char *name, const char *text)
 	int code = cmd_time_parse(text, &seconds);
 
 	if (!code)
-		json_object_set_new(options->args, name, json_real(seconds));
+		utf8_object_set_new(options->args, name, json_real(seconds));
 	return code;
 }
 
@@ -214,7 +214,7 @@ static int set_number(struct options *options, int option, const char *text)
 				       "info, debug", text);
 	if (option != 'l' && (*end || number < 1 || number > LIMIT_MAX))
 		return cmd_usage_error("--limit %s: 1 to %d is allowed", text, LIMIT_MAX);
-	json_object_set_new(options->args, option == 'l' ? "level" : "limit", json_integer(number));
+	utf8_object_set_new(options->args, option == 'l' ? "level" : "limit", json_integer(number));
 	return CMD_OK;
 }
 
@@ -225,7 +225,7 @@ static int take_option(struct options *options, json_t *nodes, int option)
 		json_object_del(options->args, "nodes");
 		return CMD_OK;
 	case 'n':
-		return json_array_append_new(nodes, json_string(optarg));
+		return json_array_append_new(nodes, utf8_string(optarg));
 	case 'e':
 		options->events = true;
 		return CMD_OK;
@@ -237,7 +237,7 @@ static int take_option(struct options *options, json_t *nodes, int option)
 		return CMD_OK;
 	case 'o':
 		options->output = true;
-		return json_object_set_new(options->args, "package", json_string(optarg));
+		return json_object_set_new(options->args, "package", utf8_string(optarg));
 	case 's':
 		return set_time(options, "since", optarg);
 	case 'u':

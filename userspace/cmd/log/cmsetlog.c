@@ -92,10 +92,10 @@ int cmsetlog_main(int argc, char **argv)
 		return cmd_usage_error("name a daemon and a level, or nothing");
 	args = json_object();
 	if (argc > optind) {
-		json_object_set_new(args, "program", json_string(argv[optind]));
+		json_object_set_new(args, "program", utf8_string(argv[optind]));
 		json_object_set_new(args, "until", json_integer((json_int_t)until));
 		if (strcmp(argv[optind + 1], "default"))
-			json_object_set_new(args, "level", json_string(argv[optind + 1]));
+			json_object_set_new(args, "level", utf8_string(argv[optind + 1]));
 	}
 	code = all ? ask_all(args) : ask(node, args);
 	json_decref(args);

@@ -72,7 +72,7 @@ static bool add_dump(json_t *nodes, const json_t *story)
 	if (!node || json_object_get(node, "error") || geteuid())
 		return false;
 	cmd_progress("looking for a crash dump on %s", lost);
-	call.args = json_pack("{s:s,s:s,s:{s:f,s:f}}", "node", lost, "op", "crash", "args",
+	call.args = utf8_pack("{s:s,s:s,s:{s:f,s:f}}", "node", lost, "op", "crash", "args",
 			      "since", begin - DUMP_BEFORE_S, "until", begin + DUMP_AFTER_S);
 	if (!ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &crash))
 		json_object_set(node, "crash", crash);
@@ -101,7 +101,7 @@ static int show(json_t *story, const char *package, const struct options *option
 
 static json_t *record_args(const struct options *options, const char *package)
 {
-	return json_pack("{s:f,s:f,s:s*,s:s*,s:b}", "since", options->since,
+	return utf8_pack("{s:f,s:f,s:s*,s:s*,s:b}", "since", options->since,
 			 "until", options->until, "package", package,
 			 "incident", options->incident, "case", !options->list);
 }
@@ -138,7 +138,7 @@ static json_t *ask(const char *socket, const char *op, json_t *args, u64 timeout
 static json_t *status_get(const json_t *nodes)
 {
 	json_auto_t *own = ask("cmcld.sock", "status", NULL, STATUS_NS), *reports = NULL;
-	json_auto_t *reachable = json_pack("{s:s,s:[]}", "self", cluster_self(), "nodes");
+	json_auto_t *reachable = utf8_pack("{s:s,s:[]}", "self", cluster_self(), "nodes");
 	json_t *node;
 	size_t at;
 
@@ -154,7 +154,7 @@ static json_t *status_get(const json_t *nodes)
 /* cmmovepkg repeats this check of the node, and refuses if it finds an error. */
 static bool fails_checks(const char *package, const char *node)
 {
-	json_auto_t *only = json_pack("{s:s,s:[{s:s}]}", "self", cluster_self(), "nodes", "name",
+	json_auto_t *only = utf8_pack("{s:s,s:[{s:s}]}", "self", cluster_self(), "nodes", "name",
 				      node);
 	json_auto_t *reports = reports_ask(cmd_path(CMD_RUN, "."), only, STATUS_NS);
 	const json_t *all = json_object_get(reports_get(reports, node, "cmclconfd"), "packages");
@@ -166,7 +166,7 @@ static bool fails_checks(const char *package, const char *node)
 static bool may_move(const char *package, const char *node)
 {
 	json_auto_t *preview = ask("cmcld.sock", "preview",
-				   json_pack("{s:s,s:{s:s,s:s}}", "op", "movepkg", "args",
+				   utf8_pack("{s:s,s:{s:s,s:s}}", "op", "movepkg", "args",
 					     "package", package, "node", node), STATUS_NS);
 
 	return base_json_is(base_json_find(json_object_get(preview, "effects"), "package", package),
@@ -181,7 +181,7 @@ static json_t *events_args(const struct options *options, const json_t *found)
 		       options->since;
 	double until = options->incident && begin > 0 ? begin + AROUND_S : options->until;
 
-	return json_pack("{s:f,s:o*,s:i}", "since", since, "until",
+	return utf8_pack("{s:f,s:o*,s:i}", "since", since, "until",
 			 until > 0 ? json_real(until) : NULL, "limit", LIMIT);
 }
 

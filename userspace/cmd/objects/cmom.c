@@ -104,14 +104,14 @@ static json_t *items_of(json_t *answer, const struct asked *asked)
 	if (json_is_array(items) && json_object_get(answer, "missing"))
 		return json_incref(items);
 	if (!asked->fields)
-		return json_pack("[O]", answer);
+		return utf8_pack("[O]", answer);
 	item = json_object();
 	snprintf(fields, sizeof(fields), "%s", asked->fields);
 	rest = fields;
 	while ((name = strsep(&rest, ",")))
-		json_object_set(item, name, json_object_get(answer, name) ?
+		utf8_object_set(item, name, json_object_get(answer, name) ?
 				json_object_get(answer, name) : json_null());
-	return json_pack("[o]", item);
+	return utf8_pack("[o]", item);
 }
 
 static int missing_tell(const json_t *answer)

@@ -79,7 +79,7 @@ static void error_take(struct remote_node *node, int err, const json_t *reply)
 
 json_t *remote_call(struct remote_node *node, const char *op, json_t *args, unsigned int timeout_s)
 {
-	json_auto_t *request = json_pack("{s:s,s:s,s:s,s:o,s:i}", "node", node->name, "address",
+	json_auto_t *request = utf8_pack("{s:s,s:s,s:s,s:o,s:i}", "node", node->name, "address",
 					 node->address, "op", op, "args", args, "timeout_s",
 					 (int)timeout_s);
 	const struct ipc_call call = {

@@ -31,7 +31,7 @@ int remote_path(const char *given, char path[BASE_PATH_MAX])
 
 int remote_list(struct remote_tree *tree, unsigned int flags)
 {
-	json_auto_t *answer = remote_call(tree->node, "list", json_pack(
+	json_auto_t *answer = remote_call(tree->node, "list", utf8_pack(
 		"{s:o,s:b,s:b,s:b,s:b}", "path", ipc_bytes_of_text(tree->path),
 		"recursive", flags & REMOTE_RECURSIVE, "follow", flags & REMOTE_FOLLOW,
 		"for_all", flags & REMOTE_FOR_ALL,
@@ -70,7 +70,7 @@ bool remote_entry_within(const json_t *entry, const json_t *directory)
 /* Return: the next piece, which is not empty; NULL after a message. */
 static json_t *piece_get(const struct remote_tree *from, const json_t *entry, json_int_t offset)
 {
-	json_auto_t *answer = remote_call(from->node, "get", json_pack(
+	json_auto_t *answer = remote_call(from->node, "get", utf8_pack(
 		"{s:o,s:O,s:I,s:I}", "path", ipc_bytes_of_text(from->path),
 		"name", json_object_get(entry, "name"), "offset", offset,
 		"size", base_json_int(entry, "size") - offset), PIECE_S);
@@ -93,12 +93,12 @@ int remote_copy(const struct remote_tree *from, const json_t *entry, const struc
 
 	remote_id(id);
 	do {
-		json_t *data = size ? piece_get(from, entry, offset) : json_string("");
+		json_t *data = size ? piece_get(from, entry, offset) : utf8_string("");
 		json_t *args, *answer;
 
 		if (!data)
 			return CMD_FAILED;
-		args = json_pack("{s:s,s:o,s:b,s:I,s:o}", "id", id,
+		args = utf8_pack("{s:s,s:o,s:b,s:I,s:o}", "id", id,
 				 "path", ipc_bytes_of_text(to->path),
 				 "same_path", !strcmp(from->path, to->path),
 				 "offset", offset, "data", json_incref(data));
@@ -128,7 +128,7 @@ int remote_write(struct remote_node *node, const char *path, const char *text, m
 	remote_id(id);
 	gnutls_hash_fast(GNUTLS_DIG_SHA256, text, size, sum);
 	base_hex_write(digest, sum, sizeof(sum));
-	answer = remote_call(node, "put", json_pack(
+	answer = remote_call(node, "put", utf8_pack(
 		"{s:s,s:o,s:s,s:s,s:s,s:i,s:I,s:I,s:s,s:i,s:o}", "id", id,
 		"path", ipc_bytes_of_text(path), "type", "file", "user", "0", "group", "0",
 		"mode", (int)mode, "time", (json_int_t)time(NULL), "size", (json_int_t)size,

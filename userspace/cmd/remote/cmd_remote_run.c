@@ -86,7 +86,7 @@ json_t *remote_words(char *const *argv)
 static json_t *output_ask(struct follow *follow)
 {
 	return remote_call(follow->node, "output",
-			   json_pack("{s:s,s:I,s:I}", "id", follow->id, streams[0],
+			   utf8_pack("{s:s,s:I,s:I}", "id", follow->id, streams[0],
 				     follow->taken[0], streams[1], follow->taken[1]), CALL_S);
 }
 
@@ -163,7 +163,7 @@ static void conclude(struct follow *follow, int code)
 		base_str_print(cause, sizeof(cause), "the command was ended: %s",
 			       code == -EINTR ? "interrupted" : strerror(-code));
 	if (!node->away)
-		json_decref(remote_call(node, "stop", json_pack("{s:s}", "id", follow->id),
+		json_decref(remote_call(node, "stop", utf8_pack("{s:s}", "id", follow->id),
 					CALL_S));
 	base_str_print(node->error, sizeof(node->error), "%.600s%s", cause, node->away ?
 		       "; the command may run there for another minute" : "");
@@ -184,7 +184,7 @@ int remote_run(struct remote_node *node, const struct remote_run *run)
 		return -EINTR;
 	}
 	remote_id(follow.id);
-	started = remote_call(node, "start", json_pack("{s:s,s:o}", "id", follow.id, "argv",
+	started = remote_call(node, "start", utf8_pack("{s:s,s:o}", "id", follow.id, "argv",
 						       remote_words(run->argv)), 3 * CALL_S);
 	if (!started)
 		return -EIO;

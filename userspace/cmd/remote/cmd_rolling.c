@@ -67,9 +67,9 @@ static int finish(struct rolling *rolling)
 
 static int stop(struct rolling *rolling)
 {
-	json_object_set_new(rolling->record, "failed_on", json_string(cluster_self()));
+	json_object_set_new(rolling->record, "failed_on", utf8_string(cluster_self()));
 	if (!json_object_get(rolling->record, "why"))
-		json_object_set_new(rolling->record, "why", json_sprintf(
+		json_object_set_new(rolling->record, "why", utf8_sprintf(
 			"the step \"%s\" has failed", rolling_step_text(rolling)));
 	if (rolling->lock_fd >= 0)
 		rolling_save(rolling);
@@ -101,12 +101,12 @@ static int nodes_choose(struct rolling *rolling, const struct remote_names *name
 	struct remote_node *node = NULL;
 
 	for (u16 i = 0; !names->count && i < rolling->remote.conf->cluster.node_count; i++)
-		json_array_append_new(todo, json_string(rolling->remote.node[i].name));
+		json_array_append_new(todo, utf8_string(rolling->remote.node[i].name));
 	for (unsigned int i = 0; i < names->count; i++) {
 		if (remote_find(&rolling->remote, names->name[i], &node))
 			return CMD_FAILED;
 		if (!base_json_has(todo, node->name))
-			json_array_append_new(todo, json_string(node->name));
+			json_array_append_new(todo, utf8_string(node->name));
 	}
 	return CMD_OK;
 }
@@ -143,7 +143,7 @@ static int begin(struct rolling *rolling, const struct rolling_options *options)
 		return cmd_error("a rolling run is unfinished at %s; run cmdo --continue, or give "
 				 "it up with cmdo --abort", rolling_current(rolling));
 	json_decref(rolling->record);
-	rolling->record = json_pack("{s:I,s:[],s:[]}", "serial", serial, "done", "todo");
+	rolling->record = utf8_pack("{s:I,s:[],s:[]}", "serial", serial, "done", "todo");
 	options_take(rolling->record, options);
 	if (nodes_choose(rolling, &options->names, json_object_get(rolling->record, "todo")))
 		return CMD_FAILED;

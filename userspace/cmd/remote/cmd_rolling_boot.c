@@ -120,13 +120,13 @@ int rolling_kernel_check(json_t *record, const char *node)
 	const json_t *kernel;
 	const char *release;
 
-	if (cluster_node_call(node, "host", json_pack("{s:b}", "boot_kernel", true), &facts))
+	if (cluster_node_call(node, "host", utf8_pack("{s:b}", "boot_kernel", true), &facts))
 		return CMD_FAILED;
 	kernel = json_object_get(facts, "bare_boot_kernel");
 	if (!kernel)
 		return CMD_OK;
 	release = base_json_text(kernel, "release");
-	json_object_set_new(record, "why", json_sprintf(
+	json_object_set_new(record, "why", utf8_sprintf(
 		"the node was not rebooted, because kernel %s had no tocsin module", release));
 	return cmd_error("%s could not join after a reboot, because kernel %s has no tocsin "
 			 "module. Remove that kernel, or run on %s: %s", node, release, node,

@@ -84,7 +84,7 @@ int rolling_check(json_t *record, const json_t *status, const char *name)
 	    (quorum_check(status, name) || rolling_kernel_check(record, name)))
 		return CMD_FAILED;
 	return cluster_remote_call(base_json_text(status, "self"), "preview",
-				   json_pack("{s:s,s:{s:s,s:b}}", "op", "standby", "args", "node",
+				   utf8_pack("{s:s,s:{s:s,s:b}}", "op", "standby", "args", "node",
 					     name, "force", base_json_flag(record, "force")), NULL);
 }
 
@@ -119,7 +119,7 @@ static json_t *problems_of(const json_t *status)
 		base_str_print(key, sizeof(key), "%s %s %s", base_json_text(problem, "id"),
 			       base_json_text(problem, "object"), base_json_text(problem, "part"));
 		if (is_awaited(problem))
-			json_object_set_new(found, key, json_pack("{s:s,s:i}", "text",
+			utf8_object_set_new(found, key, utf8_pack("{s:s,s:i}", "text",
 				base_json_text(problem, "text"), "wait_s", patience_s(problem)));
 	}
 	return found;
@@ -145,7 +145,7 @@ json_t *rolling_places(const json_t *status)
 		json_t *instances = json_object_get(package, "instances");
 
 		if (instances || base_json_is(package, "state", "running"))
-			json_object_set_new(places, base_json_text(package, "name"), json_pack(
+			utf8_object_set_new(places, base_json_text(package, "name"), utf8_pack(
 				"{s:O*,s:O*,s:I,s:b,s:o}", "instances", instances,
 				"node", json_object_get(package, "node"),
 				"run", base_json_int(package, "run"),
@@ -163,7 +163,7 @@ json_t *rolling_turn_new(const json_t *status, const char *name)
 
 	json_object_foreach(problems, key, problem)
 		json_object_clear(problem);
-	return json_pack("{s:b,s:o,s:o}", "standby", base_json_flag(node, "standby"), "packages",
+	return utf8_pack("{s:b,s:o,s:o}", "standby", base_json_flag(node, "standby"), "packages",
 			 rolling_places(status), "problems", problems);
 }
 
@@ -195,10 +195,10 @@ static json_t *package_lack(const json_t *before, const json_t *now, unsigned in
 	if (base_json_is(now, "state", "halted") && base_json_is(now, "status", "down") &&
 	    !base_json_flag(now, "auto_run")) {
 		*wait_s = HALTED_S;
-		return json_sprintf("%s is halted, and its AUTO_RUN is disabled: run cmrunpkg -n "
+		return utf8_sprintf("%s is halted, and its AUTO_RUN is disabled: run cmrunpkg -n "
 				    "%s %s", name, base_json_text(before, "node"), name);
 	}
-	return json_sprintf("the state of %s is %s", name, base_json_text(now, "state"));
+	return utf8_sprintf("the state of %s is %s", name, base_json_text(now, "state"));
 }
 
 static json_t *lack_of(const json_t *turn, const json_t *status, unsigned int *wait_s)

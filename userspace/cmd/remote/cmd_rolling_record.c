@@ -34,7 +34,7 @@ static void call(struct remote_node *node, void *arg)
 	struct round *round = arg;
 
 	round->answer[node - round->remote->node] = remote_call(node, "rolling",
-		json_pack("{s:o*}", "record", json_deep_copy(round->record)), CALL_S);
+		utf8_pack("{s:o*}", "record", json_deep_copy(round->record)), CALL_S);
 }
 
 static int lock(struct rolling *rolling)

@@ -149,7 +149,7 @@ static int strays_return(const json_t *turn, const char *node)
 		     !base_json_flag(before, "sent_back")))
 			continue;
 		if (cluster_remote_call(base_json_text(status, "self"), "movepkg",
-					json_pack("{s:s,s:s}", "package", name, "node", home),
+					utf8_pack("{s:s,s:s}", "package", name, "node", home),
 					NULL)) {
 			if (!strcmp(home, node))
 				return cmd_error("%s has not stayed on %s; see cmwhy %s", name,
@@ -170,7 +170,7 @@ static json_t *began_elsewhere(const json_t *turn, const char *node)
 
 	json_object_foreach(json_object_get(turn, "packages"), name, before)
 		if (!base_json_is(before, "node", node))
-			json_object_set_new(names, name, json_true());
+			utf8_object_set_new(names, name, json_true());
 	return names;
 }
 
@@ -217,7 +217,7 @@ void rolling_command_repeat(struct rolling *rolling)
 {
 	if (step_of(rolling)->take != drain_first)
 		json_object_set_new(json_object_get(rolling->record, "turn"), "step",
-				    json_string("command"));
+				    utf8_string("command"));
 }
 
 const char *rolling_step_text(const struct rolling *rolling)
@@ -252,7 +252,7 @@ int rolling_turn(struct rolling *rolling)
 	for (const struct step *step = step_of(rolling); step->name && !code; step++) {
 		json_t *turn = json_object_get(record, "turn");
 
-		json_object_set_new(turn, "step", json_string(step->name));
+		json_object_set_new(turn, "step", utf8_string(step->name));
 		printf("[%zu/%zu] %s: %s\n", done + 1, all, node->name, rolling_step_text(rolling));
 		code = rolling_save(rolling) ?: step->take(rolling, node, turn);
 		cmd_progress_end();

@@ -95,14 +95,14 @@ static bool was_asked_for(const json_t *run)
 static int fail(struct rolling *rolling, const char *name, const char *node)
 {
 	json_object_set_new(rolling->record, "why",
-			    json_sprintf("%s has not stayed up on %s", name, node));
+			    utf8_sprintf("%s has not stayed up on %s", name, node));
 	return cmd_error("%s; see cmwhy %s", base_json_text(rolling->record, "why"), name);
 }
 
 /* @before: the run when the turn began */
 static int run_look(struct watch *watch, const char *name, const json_t *before, json_t *run)
 {
-	json_auto_t *key = json_sprintf("%s %s", name, base_json_text(run, "name"));
+	json_auto_t *key = utf8_sprintf("%s %s", name, base_json_text(run, "name"));
 	const json_t *seen = json_object_get(watch->seen, json_string_value(key));
 	bool runs = base_json_is(run, "state", "running");
 	bool goes_on = seen && runs && is_same_run(seen, run);
@@ -115,7 +115,7 @@ static int run_look(struct watch *watch, const char *name, const json_t *before,
 	    is_same_run(before, run) || !(runs || is_changing(run)))
 		return CMD_OK;
 	if (runs)
-		json_object_set(watch->seen, json_string_value(key), run);
+		utf8_object_set(watch->seen, json_string_value(key), run);
 	watch->quiet = cmd_wait_begin(limit_ns > watch->quiet.limit_ns ? limit_ns :
 				      watch->quiet.limit_ns);
 	return CMD_OK;
@@ -230,7 +230,7 @@ static json_t *package_recover(const char *name, const json_t *place, const json
 	       base_json_text(package, "node"));
 	fflush(stdout);
 	if (cluster_remote_call(base_json_text(place, "node"), "recoverpkg",
-				json_pack("{s:s,s:b}", "package", name, "force",
+				utf8_pack("{s:s,s:b}", "package", name, "force",
 					  base_json_flag(place, "auto_run")), NULL))
 		return NULL;
 	return package_at_rest(name);
@@ -246,7 +246,7 @@ static int package_order(const char *name, const char *home, const json_t *packa
 	if (runs_on(package, home))
 		return CMD_OK;
 	return cluster_remote_call(home, base_json_is(package, "state", "running") ? "movepkg" :
-				   "runpkg", json_pack("{s:s,s:s}", "package", name, "node", home),
+				   "runpkg", utf8_pack("{s:s,s:s}", "package", name, "node", home),
 				   NULL);
 }
 

@@ -162,7 +162,7 @@ static void node_sync(struct sync *sync, const struct remote_tree *ours, struct 
 	theirs.node = node;
 	sync->failed |= remote_list(&theirs, LISTED) != CMD_OK;
 	json_array_foreach(theirs.entries, i, entry)
-		json_object_set(by_name, base_json_text(entry, "name"), entry);
+		utf8_object_set(by_name, base_json_text(entry, "name"), entry);
 	json_array_foreach(ours->entries, i, entry) {
 		const char *name = base_json_text(entry, "name");
 
@@ -256,7 +256,7 @@ static int paths_add(struct sync *sync, char **given)
 		if (remote_path(*given, path))
 			return CMD_FAILED;
 		base_hex_write(hex, path, strlen(path));
-		json_object_set_new(sync->paths, hex, json_integer(-1));
+		utf8_object_set_new(sync->paths, hex, json_integer(-1));
 	}
 	return CMD_OK;
 }
@@ -291,7 +291,7 @@ int sync_main(int argc, char **argv, enum sync_mode mode, const struct cmd_help 
 		if (option == 'n' && remote_names_add(&names, optarg))
 			return CMD_USAGE;
 		if (option == 'p')
-			json_array_append_new(packages, json_string(optarg));
+			json_array_append_new(packages, utf8_string(optarg));
 		if (option == 't')
 			sync.mode = SYNC_PREVIEW;
 		sync.verbose |= option == 'v';

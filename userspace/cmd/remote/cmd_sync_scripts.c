@@ -60,7 +60,7 @@ static void path_add(const struct finder *finder, const char *path)
 	const char *key = json_string_value(hex);
 
 	if (key && *path == '/' && !is_system(path) && !sync_storage_owner(finder->conf, path))
-		json_object_set_new(finder->paths, key, json_integer(
+		utf8_object_set_new(finder->paths, key, json_integer(
 			base_json_int(finder->paths, key) | (json_int_t)finder->nodes));
 }
 

@@ -43,14 +43,14 @@ json_t *cmd_caught_up_lack(const json_t *before, const json_t *now)
 		if (!is || !view_is(was, "status", "up"))
 			continue;
 		if (!view_is(is, "status", "up"))
-			return json_sprintf("%s is %s on %s", name, view_text(is, "status"), node);
+			return utf8_sprintf("%s is %s on %s", name, view_text(is, "status"), node);
 		if ((has_role(was) && !has_role(is)) ||
 		    (streamed && is_current(was) && !is_current(is)))
-			return json_sprintf("the replica of %s on %s is %s", name, node,
+			return utf8_sprintf("the replica of %s on %s is %s", name, node,
 					    base_json_text_or(is, "replica_state", "not ready"));
 	}
 	if (promotable_count(now) < promotable_count(before))
-		return json_sprintf("%s has %d of its %d replicas that may be promoted", name,
+		return utf8_sprintf("%s has %d of its %d replicas that may be promoted", name,
 				    promotable_count(now), promotable_count(before));
 	return NULL;
 }

@@ -17,7 +17,7 @@ int cmd_detach(json_t *nodes, bool verbose)
 	while (prepared < count && !ask(nodes, prepared, "detach", NULL))
 		prepared++;
 	for (; prepared == count && left < count; left++) {
-		if (ask(nodes, left, "detach", json_pack("{s:b}", "leave", 1)))
+		if (ask(nodes, left, "detach", utf8_pack("{s:b}", "leave", 1)))
 			break;
 		if (verbose)
 			printf("%s has left the cluster; its packages keep running, unmonitored\n",

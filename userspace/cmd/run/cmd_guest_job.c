@@ -25,14 +25,14 @@ static json_t *guests_list(void)
 	for (u16 i = 0; conf && i < conf->package_count; i++)
 		for (u8 service = 0; service < conf->package[i].service_count; service++)
 			if (conf_guest_domain(conf, &conf->package[i], service))
-				json_object_set_new(names, conf->package[i].name, json_true());
+				utf8_object_set_new(names, conf->package[i].name, json_true());
 	free(conf);
 	return names;
 }
 
 static int job_request(const char *package, const char *node, json_t **reply)
 {
-	json_auto_t *args = json_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", "guest-job", "args",
+	json_auto_t *args = utf8_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", "guest-job", "args",
 				      "package", package);
 	const struct ipc_call call = { .op = "node-call", .args = args, .timeout_ns = ANSWER_NS };
 
@@ -75,7 +75,7 @@ int cmd_guest_jobs_check_node(const char *node)
 
 	if (guests && !json_object_size(guests))
 		return CMD_OK;
-	preview = cluster_ask(node, "preview", json_pack("{s:s,s:{s:b}}", "op", "leave", "args",
+	preview = cluster_ask(node, "preview", utf8_pack("{s:s,s:{s:b}}", "op", "leave", "args",
 							 "force", true));
 	return effects_check(json_object_get(preview, "effects"), guests);
 }

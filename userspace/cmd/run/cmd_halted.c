@@ -25,7 +25,7 @@ void cmd_halted(const char *node)
 	const char *note;
 	json_t *reply;
 
-	ask("halted", json_pack("{s:s*}", "node", node), &reply);
+	ask("halted", utf8_pack("{s:s*}", "node", node), &reply);
 	note = json_string_value(json_object_get(reply, "note"));
 	if (note)
 		cmd_error("%s", note);
@@ -36,7 +36,7 @@ json_t *cmd_halted_refusal(json_t *nodes, bool *advised)
 {
 	json_t *reply, *refusal;
 
-	ask("may-form", json_pack("{s:O}", "nodes", nodes), &reply);
+	ask("may-form", utf8_pack("{s:O}", "nodes", nodes), &reply);
 	refusal = json_incref(json_object_get(reply, "refusal"));
 	*advised = json_is_true(json_object_get(reply, "advised"));
 	json_decref(reply);
@@ -81,7 +81,7 @@ static int members_tell(const json_t *nodes, const json_t *off)
 		json_array_foreach(off, k, node)
 			if (awaits_device(status, node) &&
 			    cluster_remote_call(json_string_value(member), "poweredoff",
-						json_pack("{s:O}", "node", node), NULL))
+						utf8_pack("{s:O}", "node", node), NULL))
 				return CMD_FAILED;
 	}
 	return CMD_OK;
@@ -95,7 +95,7 @@ int cmd_halted_override(json_t *nodes, json_t *off)
 	int code;
 
 	cmd_progress("checking that the nodes are off; a silent fence device delays that");
-	code = cluster_conf_call("powered-off", json_pack("{s:O,s:O}", "nodes", nodes,
+	code = cluster_conf_call("powered-off", utf8_pack("{s:O,s:O}", "nodes", nodes,
 							  "powered_off", off), &reply);
 	cmd_progress_end();
 	json_array_foreach(json_object_get(reply, "notes"), at, note)

@@ -11,7 +11,7 @@
 
 static bool fetch(const char *node, u64 cluster, struct pkg_kept *kept)
 {
-	json_auto_t *args = json_pack("{s:s, s:s, s:{}}", "node", node, "op", "kept-get", "args");
+	json_auto_t *args = utf8_pack("{s:s, s:s, s:{}}", "node", node, "op", "kept-get", "args");
 	struct ipc_call call = { .op = "node-call", .args = args, .timeout_ns = 5 * BASE_NS_PER_S };
 	json_auto_t *reply = NULL;
 	size_t size;

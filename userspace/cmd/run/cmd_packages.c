@@ -22,7 +22,7 @@ static json_int_t depth_of(const json_t *status, json_t *known, const char *name
 
 	if (json_object_get(known, name))
 		return base_json_int(known, name);
-	json_object_set_new(known, name, json_integer(0));
+	utf8_object_set_new(known, name, json_integer(0));
 	list = json_object_get(view_find(status, "packages", name), "dependencies");
 	json_array_foreach(list, at, dependency) {
 		if (!view_is(dependency, "condition", "UP"))
@@ -31,7 +31,7 @@ static json_int_t depth_of(const json_t *status, json_t *known, const char *name
 		if (below >= depth)
 			depth = below + 1;
 	}
-	json_object_set_new(known, name, json_integer(depth));
+	utf8_object_set_new(known, name, json_integer(depth));
 	return depth;
 }
 
@@ -61,7 +61,7 @@ int cmd_package_check(const char *package, const char *node, const char *uncheck
 	size_t at;
 
 	cmd_progress("checking %s on %s", package, node);
-	call.args = json_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", "verify-package", "args",
+	call.args = utf8_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", "verify-package", "args",
 			      "package", package);
 	error = ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply);
 	json_decref(call.args);
@@ -102,11 +102,11 @@ static void more_add(json_t *more, int option)
 	if (option == 'e' && !json_object_get(more, "without"))
 		json_object_set_new(more, "without", json_array());
 	if (option == 'e')
-		json_array_append_new(json_object_get(more, "without"), json_string(optarg));
+		json_array_append_new(json_object_get(more, "without"), utf8_string(optarg));
 	else if (option == 'm')
-		json_object_set_new(more, "through", json_string(optarg));
+		json_object_set_new(more, "through", utf8_string(optarg));
 	else if (option == COPY)
-		json_object_set_new(more, "copy", json_string(optarg ?: "beside"));
+		json_object_set_new(more, "copy", utf8_string(optarg ?: "beside"));
 	else if (option == 's')
 		json_object_set_new(more, "partial", json_true());
 	else

@@ -149,7 +149,7 @@ int cmd_pgconf_call(const struct conf *conf, const struct conf_package *package,
 
 json_t *cmd_pgconf_difference(const struct conf_package *package, char *line)
 {
-	return json_sprintf("package %s: %s", package->name, cmd_plain(line));
+	return utf8_sprintf("package %s: %s", package->name, cmd_plain(line));
 }
 
 static struct plan plan_show(const struct conf_package *package, char *text, FILE *stream)

@@ -124,10 +124,10 @@ static bool always(const void *arg)
 /* With AUTO_RUN the cluster starts the instance as soon as it is enabled. */
 static int instance_start(const char *package, const char *node)
 {
-	if (cluster_call("modpkg", json_pack("{s:s, s:s, s:b}", "package", package, "node", node,
+	if (cluster_call("modpkg", utf8_pack("{s:s, s:s, s:b}", "package", package, "node", node,
 					     "enable", true), NULL) ||
 	    cluster_call_unless(always, NULL, "runpkg",
-				json_pack("{s:s, s:s}", "package", package, "node", node), NULL))
+				utf8_pack("{s:s, s:s}", "package", package, "node", node), NULL))
 		return CMD_FAILED;
 	if (!instance_runs(package, node))
 		return cmd_error("%s did not start on %s; see cmwhy %s", package, node, package);
@@ -216,7 +216,7 @@ bool cmd_replica_confirm(const char *node, const char *op, json_t *args)
 
 	if (!any_replicated(status))
 		return true;
-	preview = cluster_ask(node, "preview", json_pack("{s:s, s:O}", "op", op, "args", args));
+	preview = cluster_ask(node, "preview", utf8_pack("{s:s, s:O}", "op", op, "args", args));
 	json_array_foreach(json_object_get(preview, "effects"), at, effect) {
 		if (!view_is(effect, "action", "stays_down") || !*base_json_text(effect, "from") ||
 		    !is_replicated(view_find(status, "packages", view_text(effect, "package"))))

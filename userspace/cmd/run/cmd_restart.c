@@ -56,12 +56,12 @@ static void preview_print(const struct work *work, const json_t *effects)
 	size_t at;
 
 	json_array_foreach(effects, at, effect) {
-		json_auto_t *key = json_sprintf("%s %s", view_text(effect, "package"),
+		json_auto_t *key = utf8_sprintf("%s %s", view_text(effect, "package"),
 						view_text(effect, "from"));
 
 		if (!json_object_get(work->told, json_string_value(key)))
 			printf("%s\n", view_text(effect, "text"));
-		json_object_set_new(work->told, json_string_value(key), json_true());
+		utf8_object_set_new(work->told, json_string_value(key), json_true());
 	}
 }
 
@@ -148,7 +148,7 @@ static bool is_spared(const struct cmd_restart *how, const json_t *status, const
 
 static int restart_on(const struct work *work, const char *name, const char *node)
 {
-	json_auto_t *args = json_pack("{s:s,s:s*}", "package", name, "node", node);
+	json_auto_t *args = utf8_pack("{s:s,s:s*}", "package", name, "node", node);
 	json_auto_t *status = NULL, *preview = NULL;
 	const json_t *effects, *run;
 
@@ -164,7 +164,7 @@ static int restart_on(const struct work *work, const char *name, const char *nod
 		       node ?: view_text(run, "node"));
 		return CMD_OK;
 	}
-	if (cluster_call("preview", json_pack("{s:s,s:O}", "op", "restartpkg", "args", args),
+	if (cluster_call("preview", utf8_pack("{s:s,s:O}", "op", "restartpkg", "args", args),
 			 &preview))
 		return CMD_FAILED;
 	effects = json_object_get(preview, "effects");

@@ -28,7 +28,7 @@ static void await_status(const char *name, const char *service)
 
 static int reset_on(const char *node, const char *package, const char *service)
 {
-	return cluster_remote_call(node, "resetcount", json_pack("{s:s,s:s}", "package", package,
+	return cluster_remote_call(node, "resetcount", utf8_pack("{s:s,s:s}", "package", package,
 								 "service", service), NULL);
 }
 

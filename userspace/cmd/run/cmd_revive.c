@@ -43,7 +43,7 @@ static json_t *package_at_rest(const char *name)
 
 static int enable(const char *name, const char *node)
 {
-	if (cluster_call("modpkg", json_pack("{s:s,s:s*,s:b}", "package", name, "node", node,
+	if (cluster_call("modpkg", utf8_pack("{s:s,s:s*,s:b}", "package", name, "node", node,
 					     "enable", true), NULL))
 		return CMD_FAILED;
 	printf("%s %s%s again\n", name, node ? "may run on " : "has AUTO_RUN enabled", node ?: "");
@@ -55,7 +55,7 @@ static int discard(const char *name, const json_t *run, const char *node)
 {
 	if (!view_is(run, "state", "halt_aborted"))
 		return CMD_OK;
-	return cluster_call("haltpkg", json_pack("{s:s,s:s*,s:b}", "package", name, "node", node,
+	return cluster_call("haltpkg", utf8_pack("{s:s,s:s*,s:b}", "package", name, "node", node,
 						 "discard", true), NULL);
 }
 
@@ -71,7 +71,7 @@ static int start(const char *name, const char *node)
 	const json_t *run;
 
 	if (cluster_call_unless(always, NULL, "runpkg",
-				json_pack("{s:s,s:s*}", "package", name, "node", node), NULL))
+				utf8_pack("{s:s,s:s*}", "package", name, "node", node), NULL))
 		return CMD_FAILED;
 	package = package_at_rest(name);
 	if (!package)

@@ -24,7 +24,7 @@ static int no_cluster(void)
 
 static json_t *preview_args(const char *op, json_t *args)
 {
-	return json_pack("{s:s, s:O}", "op", op, "args", args);
+	return utf8_pack("{s:s, s:O}", "op", op, "args", args);
 }
 
 /* A node that fails its check tells the cluster, so the next preview prefers another one. */
@@ -81,7 +81,7 @@ static int tell_failure(const char *member, const char *node)
 
 int cmd_standby_begin(const char *node, const struct cmd_standby *how)
 {
-	json_auto_t *args = json_pack("{s:s, s:b}", "node", node, "force", how->force);
+	json_auto_t *args = utf8_pack("{s:s, s:b}", "node", node, "force", how->force);
 	const char *member = cluster_member();
 	json_auto_t *preview = NULL;
 
@@ -171,7 +171,7 @@ static bool has_come_back(const char *package, const char *node)
 /* @patient: what the cluster would refuse now is left for later.  Return: -1 in that case. */
 static int move_back(const char *package, const char *node, bool patient)
 {
-	json_auto_t *args = json_pack("{s:s, s:s}", "package", package, "node", node);
+	json_auto_t *args = utf8_pack("{s:s, s:s}", "package", package, "node", node);
 	json_auto_t *preview = cluster_ask(node, "preview", preview_args("movepkg", args));
 	json_auto_t *status = NULL;
 	const json_t *now;
@@ -214,7 +214,7 @@ static bool move_all_back(const char *node, const json_t *status, bool patient, 
 		code = move_back(name, node, patient);
 		later |= code < 0;
 		if (code > 0)
-			json_object_set_new(skip, name, json_true());
+			utf8_object_set_new(skip, name, json_true());
 		if (code)
 			continue;
 		json_decref(now);
@@ -272,7 +272,7 @@ static void tell_return(const json_t *before, const char *node, const struct cmd
 int cmd_standby_end(const char *node, const struct cmd_standby *how)
 {
 	const char *member = how->preview ? cluster_member() : node;
-	json_auto_t *args = json_pack("{s:s}", "node", node);
+	json_auto_t *args = utf8_pack("{s:s}", "node", node);
 	json_auto_t *status = NULL;
 	int code = CMD_OK;
 	bool standby;

@@ -22,7 +22,7 @@ struct start {
 
 static int enable(const char *name, const char *node)
 {
-	return cluster_call("modpkg", json_pack("{s:s,s:s*,s:b}", "package", name, "node", node,
+	return cluster_call("modpkg", utf8_pack("{s:s,s:s*,s:b}", "package", name, "node", node,
 						"enable", true), NULL);
 }
 
@@ -33,7 +33,7 @@ static bool always(const void *arg)
 
 static json_t *run_args(const struct start *start)
 {
-	return json_pack("{s:s,s:s*}", "package", start->name, "node", start->node);
+	return utf8_pack("{s:s,s:s*}", "package", start->name, "node", start->node);
 }
 
 /* With AUTO_RUN the cluster may have begun the start already. */

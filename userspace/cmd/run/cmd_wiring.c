@@ -35,7 +35,7 @@ static void targets_add(json_t *targets, const struct conf *conf, const char *in
 			if (!routed && other->subnet != own->subnet)
 				continue;
 			conf_address_print(&other->address, to);
-			json_array_append_new(targets, json_pack("[s,s,s,s*]", interface, to,
+			json_array_append_new(targets, utf8_pack("[s,s,s,s*]", interface, to,
 								 peer->name, routed ? from : NULL));
 		}
 	}
@@ -68,7 +68,7 @@ static int check_node(const struct conf *conf, const struct conf_node *node, con
 	size_t at;
 
 	cmd_progress("probing the networks of %s", node->name);
-	if (cluster_node_call(node->name, "probe", json_pack("{s:O}", "targets", targets), &result))
+	if (cluster_node_call(node->name, "probe", utf8_pack("{s:O}", "targets", targets), &result))
 		return CMD_FAILED;
 	json_array_foreach(json_object_get(result, "answers"), at, answer) {
 		const json_t *target = json_array_get(targets, at);

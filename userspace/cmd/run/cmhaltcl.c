@@ -40,7 +40,7 @@ int cmhaltcl_main(int argc, char **argv)
 		return cmd_usage_error("-d halts and moves no package: leave out -f and -t");
 	if (detach)
 		return cmd_detach(cluster_nodes(), verbose);
-	args = json_pack("{s:b}", "force", force);
+	args = utf8_pack("{s:b}", "force", force);
 	if (preview)
 		return cluster_preview(cluster_self(), "haltcl", args);
 	code = cluster_call("haltcl", args, NULL);

@@ -42,7 +42,7 @@ struct how {
 
 static int leave(const char *node, const struct how *how)
 {
-	json_t *args = json_pack("{s:b}", "force", how->force);
+	json_t *args = utf8_pack("{s:b}", "force", how->force);
 	int code;
 
 	if (how->force && (cmd_guest_jobs_check_node(node) ||
@@ -77,9 +77,9 @@ static int detach_nodes(char **names, const struct how *how)
 		return cmd_usage_error("give either -d or --standby");
 	if (how->force || how->preview)
 		return cmd_usage_error("-d halts and moves no package: leave out -f and -t");
-	nodes = *names ? json_array() : json_pack("[s]", cluster_self());
+	nodes = *names ? json_array() : utf8_pack("[s]", cluster_self());
 	for (; *names; names++)
-		json_array_append_new(nodes, json_string(*names));
+		json_array_append_new(nodes, utf8_string(*names));
 	return cmd_detach(nodes, how->verbose);
 }
 

@@ -34,7 +34,7 @@ static int check_power(const char *name, const char *node)
 	int code;
 
 	cmd_progress("asking the fence devices of %s", node);
-	code = cluster_conf_call("fence", json_pack("{s:s,s:s}", "node", node, "action", "status"),
+	code = cluster_conf_call("fence", utf8_pack("{s:s,s:s}", "node", node, "action", "status"),
 				 &reply);
 	cmd_progress_end();
 	if (code)
@@ -117,7 +117,7 @@ static int halt(const char *package, const char *node, json_t *more, bool verbos
 		return CMD_FAILED;
 	if (json_object_get(more, "partial") && check_partial(package))
 		return CMD_FAILED;
-	args = json_pack("{s:s,s:s*}", "package", package, "node", node);
+	args = utf8_pack("{s:s,s:s*}", "package", package, "node", node);
 	json_object_update(args, more);
 	json_object_del(args, "partial");
 	if (preview)

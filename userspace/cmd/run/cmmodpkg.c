@@ -74,11 +74,11 @@ static int modify(const char *package, const struct change *change)
 	if (change->maintenance && change->nodes && check_place(package, change->node[0]))
 		return CMD_FAILED;
 	do {
-		args = json_pack("{s:s,s:b}", "package", package, "enable",
+		args = utf8_pack("{s:s,s:b}", "package", package, "enable",
 				 change->enable);
 		if (i < change->nodes)
 			json_object_set_new(args, "node",
-					    json_string(change->node[i]));
+					    utf8_string(change->node[i]));
 		if (change->preview ? cluster_preview(cluster_self(), op, args) :
 				      cluster_call(op, args, NULL))
 			return CMD_FAILED;

@@ -69,7 +69,7 @@ static bool is_reached(const void *arg)
 
 static json_t *request_args(const char *package, const char *node)
 {
-	return json_pack("{s:s,s:s*}", "package", package, "node", node);
+	return utf8_pack("{s:s,s:s*}", "package", package, "node", node);
 }
 
 static int carry_out(const struct move *move, const char *package, const json_t *effects)
@@ -100,7 +100,7 @@ static int preview_get(const struct move *move, const char *package, json_t **pr
 	json_decref(*preview);
 	*preview = NULL;
 	return cluster_call_unless(is_reached, &(struct goal){ package, move->node }, "preview",
-				   json_pack("{s:s,s:o}", "op", "movepkg", "args",
+				   utf8_pack("{s:s,s:o}", "op", "movepkg", "args",
 					     request_args(package, move->node)), preview);
 }
 
@@ -121,7 +121,7 @@ static int target_find(const struct move *move, const char *package, json_t **pr
 			break;
 		if (move->force || !cmd_targets_check(effects))
 			return CMD_OK;
-		json_object_set_new(tried, node, json_true());
+		utf8_object_set_new(tried, node, json_true());
 	} while (!move->node);
 	return cmd_error("%s was not moved, and nothing was halted", package);
 }

@@ -71,7 +71,7 @@ static int service_restart_on(const char *node, json_t *args, const struct cmd_r
 
 static int service_restart(const char *name, const char *service, const struct cmd_restart *how)
 {
-	json_auto_t *args = json_pack("{s:s,s:s}", "package", name, "service", service);
+	json_auto_t *args = utf8_pack("{s:s,s:s}", "package", name, "service", service);
 	json_auto_t *status = NULL;
 	const json_t *package, *node;
 	bool runs = false;

@@ -125,7 +125,7 @@ static int form(json_t *nodes, const json_t *refusal, bool verbose)
 	if (base_json_has(nodes, cluster_self()))
 		first = cluster_self();
 	code = cluster_remote_call(first, "form",
-				   json_pack("{s:O,s:b}", "nodes", nodes, "background", !!refusal),
+				   utf8_pack("{s:O,s:b}", "nodes", nodes, "background", !!refusal),
 				   NULL);
 	if (refusal)
 		return cmd_error("the nodes are waiting and have not formed a cluster yet: %s",
@@ -224,9 +224,9 @@ int cmruncl_main(int argc, char **argv)
 		else if (option == 'w')
 			code = cmd_wiring_option(optarg, &probe);
 		else if (option == POWERED_OFF)
-			json_array_append_new(off, json_string(optarg));
+			json_array_append_new(off, utf8_string(optarg));
 		else if (!base_json_has(wanted, optarg))
-			json_array_append_new(wanted, json_string(optarg));
+			json_array_append_new(wanted, utf8_string(optarg));
 	}
 	if (code || optind < argc) {
 		json_decref(wanted);

@@ -61,7 +61,7 @@ static int check_wiring(char **names, int count)
 	size_t at;
 
 	for (int i = 0; i < count || !i; i++)
-		json_array_append_new(nodes, json_string(count ? names[i] : cluster_self()));
+		json_array_append_new(nodes, utf8_string(count ? names[i] : cluster_self()));
 	peers = json_copy(nodes);
 	if (member && cluster_remote_call(member, "status", NULL, &status))
 		return CMD_FAILED;

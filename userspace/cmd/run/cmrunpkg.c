@@ -45,7 +45,7 @@ static int run(const char *package, const char *node, json_t *more, bool verbose
 
 	if (json_object_get(more, "copy"))
 		return cmd_replica_copy(package, node, view_text(more, "copy"), preview);
-	args = json_pack("{s:s,s:s}", "package", package, "node", node ? node : cluster_self());
+	args = utf8_pack("{s:s,s:s}", "package", package, "node", node ? node : cluster_self());
 	if (!node)
 		json_object_set_new(args, "all", json_true());
 	json_object_update(args, more);

@@ -41,12 +41,12 @@ int cmsetresource_main(int argc, char **argv)
 	if (reset && (status || optind < argc))
 		return cmd_usage_error("-R takes neither a status nor a value");
 	if (reset)
-		return cluster_call("runmonitor", json_pack("{s:s}", "resource", name), NULL);
+		return cluster_call("runmonitor", utf8_pack("{s:s}", "resource", name), NULL);
 	if (argc - optind != !status)
 		return cmd_usage_error("give either -s STATUS or one value");
 	if (!status && base_str_u64(argv[optind], 0, CONF_RESOURCE_VALUE_MAX, &value))
 		return cmd_usage_error("'%s' is not a number from 0 to %d; a status needs -s",
 				       argv[optind], CONF_RESOURCE_VALUE_MAX);
-	return cluster_call("setresource", json_pack("{s:s, s:o}", "resource", name, "value",
-			    status ? json_string(status) : json_integer((json_int_t)value)), NULL);
+	return cluster_call("setresource", utf8_pack("{s:s, s:o}", "resource", name, "value",
+			    status ? utf8_string(status) : json_integer((json_int_t)value)), NULL);
 }

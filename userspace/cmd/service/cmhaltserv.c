@@ -25,7 +25,7 @@ static int halt(const char *service)
 	bool late = false;
 
 	for (;;) {
-		json_t *result = cmd_service_call("haltserv", json_pack("{s:s,s:b}", "service",
+		json_t *result = cmd_service_call("haltserv", utf8_pack("{s:s,s:b}", "service",
 									service, "kill", late));
 		u64 timeout_ns, waited_ns = base_clock_ns() - begin_ns;
 		bool stopped;

@@ -190,7 +190,7 @@ static int address_change(struct change *change)
 
 static int interface_change(const struct change *change, const char *name)
 {
-	json_t *args = json_pack("{s:s,s:b}", "interface", name, "enable", change->verb == 'e');
+	json_t *args = utf8_pack("{s:s,s:b}", "interface", name, "enable", change->verb == 'e');
 	json_t *result;
 	const char *text;
 

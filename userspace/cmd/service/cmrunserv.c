@@ -4,6 +4,7 @@
 #include "cmd_service.h"
 
 #include <base/base.h>
+#include <base/base_utf8.h>
 #include <conf/conf.h>
 
 /* The package manager counts restarts up to UINT16_MAX. */
@@ -38,9 +39,9 @@ int cmrunserv_main(int argc, char **argv)
 	}
 	if (argc - optind != 2)
 		return cmd_usage_error("name a service, and give its command as one argument");
-	if (!jsontext_valid(argv[optind + 1], strlen(argv[optind + 1])))
+	if (!base_utf8_valid(argv[optind + 1], strlen(argv[optind + 1])))
 		return cmd_error("the arguments are not valid UTF-8");
-	result = cmd_service_call("runserv", json_pack("{s:s,s:s,s:I}", "service", argv[optind],
+	result = cmd_service_call("runserv", utf8_pack("{s:s,s:s,s:I}", "service", argv[optind],
 						       "command", argv[optind + 1], "restart",
 						       (json_int_t)restart));
 	if (!result)

@@ -29,7 +29,7 @@ static int ask(const char *op, const char *resource)
 {
 	json_t *result = NULL;
 
-	if (cluster_lvm_call(op, json_pack("{s:s}", "resource", resource), &result))
+	if (cluster_lvm_call(op, utf8_pack("{s:s}", "resource", resource), &result))
 		return CMD_FAILED;
 	printf("%s\n", base_json_text(result, "message"));
 	json_decref(result);

@@ -73,7 +73,7 @@ static json_t *claim_args(const char *drive)
 	char purpose[HOLD_PURPOSE_MAX + 1];
 
 	cmd_claim_purpose("cmtape", purpose);
-	return json_pack("{s:s,s:s}", "drive", drive, "for", purpose);
+	return utf8_pack("{s:s,s:s}", "drive", drive, "for", purpose);
 }
 
 static int change(const char *drive, bool claiming, bool verbose)
@@ -84,7 +84,7 @@ static int change(const char *drive, bool claiming, bool verbose)
 	if (!claiming && cmd_claim_may_release("tape_drive", drive))
 		return CMD_FAILED;
 	code = claiming ? cluster_tape_call("claim", claim_args(drive), &result) :
-	       cluster_tape_call("release", json_pack("{s:s}", "drive", drive), &result);
+	       cluster_tape_call("release", utf8_pack("{s:s}", "drive", drive), &result);
 	if (code)
 		return code;
 	if (verbose)

@@ -55,9 +55,9 @@ static json_t *activation(const char *vg, const struct order *order)
 	char caller[HOLD_PURPOSE_MAX + 1];
 
 	if (order->how == 'n')
-		return json_pack("{s:s,s:b}", "vg", vg, "force", 0);
+		return utf8_pack("{s:s,s:b}", "vg", vg, "force", 0);
 	cmd_claim_purpose("cmvgchange", caller);
-	return json_pack("{s:s,s:s,s:s,s:o*,s:O*}", "vg", vg, "for", caller, "mode",
+	return utf8_pack("{s:s,s:s,s:s,s:o*,s:O*}", "vg", vg, "for", caller, "mode",
 			 order->how == 'e' ? "exclusive" : "read_only", "accept_stale",
 			 order->force ? json_true() : NULL, "discard", order->discard);
 }
@@ -82,7 +82,7 @@ static int change(const char *vg, const struct order *order)
 					       conf_storage_first(CONF_STORAGE_GROUP);
 
 	if (order->aware)
-		return call("aware", json_pack("{s:s,s:b}", "vg", vg, "aware", order->aware == 'y'),
+		return call("aware", utf8_pack("{s:s,s:b}", "vg", vg, "aware", order->aware == 'y'),
 			    order->verbose);
 	if (order->how == 'n' && cmd_claim_may_release(kind->name, vg + strlen(kind->prefix ?: "")))
 		return CMD_FAILED;
@@ -95,7 +95,7 @@ static bool disk_add(json_t **list, const char *disk)
 {
 	if (!*list)
 		*list = json_array();
-	return disk[0] == '/' && !json_array_append_new(*list, json_string(disk));
+	return disk[0] == '/' && !json_array_append_new(*list, utf8_string(disk));
 }
 
 static int repair(int count, char **words, bool verbose)
@@ -106,7 +106,7 @@ static int repair(int count, char **words, bool verbose)
 		if (!disk_add(&disks, words[i]))
 			return cmd_usage_error("-r takes one volume group and paths of disks, not "
 					       "'%s'", words[i]);
-	return call("repair", json_pack("{s:s,s:o*}", "vg", words[0], "disks", disks), verbose);
+	return call("repair", utf8_pack("{s:s,s:o*}", "vg", words[0], "disks", disks), verbose);
 }
 
 /* ---- list ---- */

@@ -107,7 +107,7 @@ static int ask_nodes(struct query *query)
 
 	for (u16 n = 0; n < query->conf->cluster.node_count; n++)
 		json_array_append_new(nodes, cmd_conf_node(&query->conf->cluster.node[n]));
-	code = cmd_conf_call("survey", json_pack("{s:o,s:[s]}", "nodes", nodes, "facts", "tapes"),
+	code = cmd_conf_call("survey", utf8_pack("{s:o,s:[s]}", "nodes", nodes, "facts", "tapes"),
 			     &answers);
 	if (code)
 		return code;

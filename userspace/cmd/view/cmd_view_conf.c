@@ -18,7 +18,7 @@ static void states_move_last(json_t *package)
 		json_t *value = json_incref(json_object_get(package, members[i]));
 
 		if (!json_object_del(package, members[i]))
-			json_object_set_new(package, members[i], value);
+			utf8_object_set_new(package, members[i], value);
 	}
 }
 

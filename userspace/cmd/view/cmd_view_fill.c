@@ -46,7 +46,7 @@ static void fill_fencing(json_t *status, const json_t *theirs)
 		if (!view_is(seen, "fencing", "blocked"))
 			continue;
 		for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++)
-			json_object_set(node, keys[i], json_object_get(seen, keys[i]));
+			utf8_object_set(node, keys[i], json_object_get(seen, keys[i]));
 	}
 }
 

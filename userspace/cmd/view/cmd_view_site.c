@@ -45,7 +45,7 @@ void view_sites_print(FILE *out, const json_t *status, const struct view_filter 
 
 		if (!is_shown(node, site, filter) || !*site || json_object_get(shown, site))
 			continue;
-		json_object_set_new(shown, site, json_true());
+		utf8_object_set_new(shown, site, json_true());
 		site_print(out, nodes, site, filter, lines);
 	}
 }

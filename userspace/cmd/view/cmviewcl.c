@@ -89,7 +89,7 @@ static json_t *with_self(json_t *status)
 	json_t *copy = json_copy(status);
 
 	if (!json_object_get(copy, "self"))
-		json_object_set_new(copy, "self", json_string(cluster_self()));
+		json_object_set_new(copy, "self", utf8_string(cluster_self()));
 	return copy;
 }
 

@@ -157,11 +157,11 @@ static void run_silent(struct ipc_job *job)
 	clconfd_call_run_all(daemon, calls, count);
 	for (unsigned int i = 0; i < count; i++) {
 		if (calls[i].silent)
-			json_object_set_new(nodes, calls[i].node, json_string(calls[i].text));
+			utf8_object_set_new(nodes, calls[i].node, utf8_string(calls[i].text));
 		clconfd_call_clear(&calls[i]);
 	}
 	free(calls);
-	job->result = json_pack("{s:o}", "nodes", nodes);
+	job->result = utf8_pack("{s:o}", "nodes", nodes);
 }
 
 static void op_silent(struct ipc_request *request, json_t *args, void *arg)
@@ -181,8 +181,8 @@ static void op_silent(struct ipc_request *request, json_t *args, void *arg)
 static json_t *answer_of(const struct clconfd_call *call)
 {
 	if (call->error)
-		return json_pack("{s:s,s:s}", "name", call->node, "error", call->text);
-	return json_pack("{s:s,s:O}", "name", call->node, "facts", call->result);
+		return utf8_pack("{s:s,s:s}", "name", call->node, "error", call->text);
+	return utf8_pack("{s:s,s:O}", "name", call->node, "facts", call->result);
 }
 
 static void run_survey(struct ipc_job *job)
@@ -208,14 +208,14 @@ static void run_survey(struct ipc_job *job)
 		calls[count].op = probe ? "probe" : "gather";
 		calls[count].timeout_ns = probe ? CLCONFD_PROBE_TIMEOUT_NS : 0;
 		calls[count++].args = probe ? json_incref(probe) :
-				      json_pack("{s:O*}", "facts", facts);
+				      utf8_pack("{s:O*}", "facts", facts);
 	}
 	if (!clconfd_call_possible(job, calls, count))
 		goto out_clear;
 	clconfd_call_run_all(clconfd_of(job), calls, count);
 	for (i = 0; i < count; i++)
 		json_array_append_new(answers, answer_of(&calls[i]));
-	job->result = json_pack("{s:O}", "nodes", answers);
+	job->result = utf8_pack("{s:O}", "nodes", answers);
 out_clear:
 	for (i = 0; i < count; i++)
 		clconfd_call_clear(&calls[i]);

@@ -50,7 +50,7 @@ static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 	if (installed_kmod_error(daemon->options.run, why))
 		json_object_set_new(state, "module_error", clconfd_text(why));
 	json_object_set_new(state, "detached", clconfd_detached_here(arg) ?: json_null());
-	json_object_set_new(state, "installed", json_string(clconfd_installed_version()));
+	json_object_set_new(state, "installed", utf8_string(clconfd_installed_version()));
 	ipc_reply_result(request, state);
 }
 
@@ -86,7 +86,7 @@ static void run_verify(struct ipc_job *job)
 	clconfd_fence_verify(clconfd_of(job), conf, faults);
 	accounts = clconfd_accounts_used(&(struct clconfd_check){
 		.daemon = clconfd_of(job), .conf = conf, .scope = scope, .faults = faults }, true);
-	job->result = json_pack("{s:o, s:o, s:o*}", "faults", clconfd_verify_told(faults),
+	job->result = utf8_pack("{s:o, s:o, s:o*}", "faults", clconfd_verify_told(faults),
 				"accounts", accounts, "local_accounts",
 				json_object_size(accounts) ? clconfd_accounts_local() : NULL);
 	free(conf);
@@ -208,7 +208,7 @@ static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 		ipc_reply_error(request, -err, "cannot write to %s: %s", daemon->options.etc,
 				strerror(-err));
 	else
-		ipc_reply_result(request, json_pack("{s:s}", "sha256", staged.sha256));
+		ipc_reply_result(request, utf8_pack("{s:s}", "sha256", staged.sha256));
 	clconfd_upload_drop(upload);
 out:
 	free(conf);
@@ -307,7 +307,7 @@ static void op_get(struct ipc_request *request, json_t *args, void *arg)
 	hex = malloc(2 * bytes + 1);
 	if (hex) {
 		base_hex_write(hex, data + offset, bytes);
-		ipc_reply_result(request, json_pack("{s:I,s:I,s:s}", "generation",
+		ipc_reply_result(request, utf8_pack("{s:I,s:I,s:s}", "generation",
 						    (json_int_t)head.generation, "size",
 						    (json_int_t)size, "data", hex));
 	} else {

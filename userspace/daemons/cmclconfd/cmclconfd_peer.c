@@ -51,8 +51,8 @@ json_t *clconfd_call_node(const struct clconfd_call *call)
 	json_t *addresses = json_array();
 
 	for (unsigned int i = 0; i < call->address_count; i++)
-		json_array_append_new(addresses, json_string(call->address[i]));
-	return json_pack("{s:s,s:o}", "name", call->node, "addresses", addresses);
+		json_array_append_new(addresses, utf8_string(call->address[i]));
+	return utf8_pack("{s:s,s:o}", "name", call->node, "addresses", addresses);
 }
 
 void clconfd_call_clear(struct clconfd_call *call)

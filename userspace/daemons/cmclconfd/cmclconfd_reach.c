@@ -76,7 +76,7 @@ static void silent_set(const struct clconfd_call *call, bool is)
 	silent = silent ?: json_object();
 	for (unsigned int i = 0; i < call->address_count; i++) {
 		if (is)
-			json_object_set_new(silent, call->address[i], json_integer(until_ns));
+			utf8_object_set_new(silent, call->address[i], json_integer(until_ns));
 		else
 			json_object_del(silent, call->address[i]);
 	}

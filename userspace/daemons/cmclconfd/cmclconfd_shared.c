@@ -59,14 +59,14 @@ int clconfd_exec(const char *const *argv, const char *const *env, u64 timeout_ns
 
 json_t *clconfd_text(const char *text)
 {
-	json_t *value = json_string(text);
+	json_t *value = utf8_string(text);
 	char *copy = value ? NULL : strdup(text);
 
 	if (!copy)
-		return value ? value : json_string("");
+		return value ? value : utf8_string("");
 	for (char *c = copy; *c; c++)
 		*c = *c & 0x80 ? '?' : *c;
-	value = json_string(copy);
+	value = utf8_string(copy);
 	free(copy);
 	return value;
 }

@@ -43,7 +43,7 @@ static void group_read(struct lvmd_work *work, json_t *result)
 	json_object_set_new(result, "usable", json_boolean(!err && (!absent ||
 			    (absent < work->vg.pv_count && can_start_degraded(work)))));
 	if (err || absent)
-		json_object_set_new(result, "why", json_string(why));
+		json_object_set_new(result, "why", utf8_string(why));
 }
 
 static enum lvmd_guarded worst_of(const struct lvmd *daemon, const struct scsi_disks *disks)
@@ -101,7 +101,7 @@ void lvmd_check(struct ipc_job *job)
 	json_object_set_new(result, "active", json_boolean(guarded != LVMD_GUARD_NONE));
 	if (guarded == LVMD_GUARD_LOST)
 		json_object_set_new(result, "why",
-				    json_sprintf("its reservation is lost: %s", note));
+				    utf8_sprintf("its reservation is lost: %s", note));
 	if (group && json_is_true(json_object_get(job->args, "read"))) {
 		lvmd_node_read(daemon, &work.node, note);
 		lvmd_table_get(daemon->table, group, work.node.tag, &work.vg);

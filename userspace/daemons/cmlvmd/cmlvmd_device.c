@@ -106,8 +106,8 @@ static int reserve(struct lvmd_work *work, const struct lvmd_device *device, boo
 	if (err || state.strangers ||
 	    !(state.reservation.type || (may_begin && device->parts == 1)))
 		return -EOPNOTSUPP;
-	json_object_set_new(job->args, "device", json_string(device->path));
-	json_object_set_new(job->args, "for", json_string(what_for));
+	json_object_set_new(job->args, "device", utf8_string(device->path));
+	json_object_set_new(job->args, "for", utf8_string(what_for));
 	lvmd_disk_reserve(job);
 	/* A volume group has a partition of it. */
 	return job->result ? 0 : job->error == -EPERM ? -EOPNOTSUPP : job->error;
@@ -185,7 +185,7 @@ static void succeed(struct ipc_job *job, const char *message)
 {
 	job->error = 0;
 	json_decref(job->result);
-	job->result = json_pack("{s:s}", "message", message);
+	job->result = utf8_pack("{s:s}", "message", message);
 }
 
 void lvmd_device_hold(struct ipc_job *job)

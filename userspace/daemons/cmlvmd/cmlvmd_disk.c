@@ -123,7 +123,7 @@ static void finish(struct lvmd_work *work, int err, const char *what)
 {
 	if (!err) {
 		work->job->error = 0;
-		work->job->result = json_pack("{s:s+}", "message", work->vg.name, what);
+		work->job->result = utf8_pack("{s:s+}", "message", work->vg.name, what);
 	}
 	lvmd_work_end(work);
 }
@@ -196,7 +196,7 @@ void lvmd_disk_unreserve(struct ipc_job *job)
 	if (released < 0 || (err && !(lost && (released || what_for[0]))))
 		return;
 	job->error = 0;
-	job->result = json_pack("{s:s+}", "message", device, " is free");
+	job->result = utf8_pack("{s:s+}", "message", device, " is free");
 }
 
 /* ---- found again by its identity ---- */

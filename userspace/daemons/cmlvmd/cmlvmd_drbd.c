@@ -188,8 +188,8 @@ static void end(struct lvmd_work *work, int err)
 		base_log(BASE_LOG_ERROR, "%s", job->text);
 	} else {
 		job->error = 0;
-		job->result = json_pack("{s:o}", "message",
-					json_sprintf("DRBD resource %s: only %s has its data now",
+		job->result = utf8_pack("{s:o}", "message",
+					utf8_sprintf("DRBD resource %s: only %s has its data now",
 						     lvmd_drbd_name(work), work->node.name));
 	}
 	lvmd_work_end(work);

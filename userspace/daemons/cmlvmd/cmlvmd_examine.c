@@ -39,7 +39,7 @@ struct exam {
 	json_t *warnings, *fatal;
 };
 
-#define warn(exam, ...)	json_array_append_new((exam)->warnings, json_sprintf(__VA_ARGS__))
+#define warn(exam, ...)	json_array_append_new((exam)->warnings, utf8_sprintf(__VA_ARGS__))
 
 static const char *name_of(const struct scsi_disk *disk)
 {
@@ -55,7 +55,7 @@ static bool examine_reservation(const struct exam *exam, const struct scsi_disk 
 	int err = scsi_guard_able(&guard, disk, &state);
 
 	if (err == -EOPNOTSUPP && exam->strict)
-		json_array_append_new(exam->fatal, json_sprintf(
+		json_array_append_new(exam->fatal, utf8_sprintf(
 			"disk %s cannot be reserved, so the package does not start on this node; "
 			"remove the line pv, or use a disk with persistent reservations",
 			name_of(disk)));
@@ -94,7 +94,7 @@ static void examine_queueing(const struct exam *exam, const struct scsi_disk *di
 
 	if (fits > 0)
 		base_str_print(retries, sizeof(retries), "%lld", fits);
-	lower = json_sprintf("set no_path_retry %s for wwid %s in the section multipaths of "
+	lower = utf8_sprintf("set no_path_retry %s for wwid %s in the section multipaths of "
 			     "/etc/multipath.conf, and run multipathd reconfigure", retries,
 			     settings->wwid);
 	if (settings->queues)
@@ -220,7 +220,7 @@ void lvmd_examine(struct ipc_job *job)
 	else
 		examine_device(&exam, keyword, name);
 	json_array_extend(exam.warnings, exam.fatal);
-	job->result = json_pack("{s:o,s:o,s:i,s:i,s:i,s:i}", "warnings", exam.warnings, "fatal",
+	job->result = utf8_pack("{s:o,s:o,s:i,s:i,s:i,s:i}", "warnings", exam.warnings, "fatal",
 				exam.fatal, "reservable", exam.reservable, "unreservable",
 				exam.unreservable, "confirmed", exam.confirmed, "unshared",
 				exam.unshared);

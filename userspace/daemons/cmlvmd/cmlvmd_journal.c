@@ -19,7 +19,7 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 
 static json_t *stamp_draw(void)
 {
-	return json_sprintf("%016llx", (unsigned long long)base_random_u64());
+	return utf8_sprintf("%016llx", (unsigned long long)base_random_u64());
 }
 
 static void path_of(const struct lvmd *daemon, char path[BASE_PATH_MAX])
@@ -55,12 +55,12 @@ static json_t *load(const struct lvmd *daemon)
 
 	path_of(daemon, path);
 	size = base_file_read(path, FILE_MAX, &text);
-	journal = size < 0 ? NULL : jsontext_load(text, (size_t)size, 0);
+	journal = size < 0 ? NULL : utf8_loadb(text, (size_t)size, 0);
 	free(text);
 	if (is_journal(journal))
 		return journal;
 	json_decref(journal);
-	journal = json_pack("{s:i,s:o,s:{}}", "version", VERSION, "stamp", stamp_draw(), "entries");
+	journal = utf8_pack("{s:i,s:o,s:{}}", "version", VERSION, "stamp", stamp_draw(), "entries");
 	if (!save(daemon, journal))
 		return journal;
 	json_decref(journal);
@@ -93,7 +93,7 @@ static int update(const struct lvmd_work *work, json_t *change)
 	journal = load(work->daemon);
 	if (journal && !json_object_set_new(change, "stamp", stamp_draw())) {
 		json_object_update_missing(change, entry_of(journal, id));
-		json_object_set(json_object_get(journal, "entries"), id, change);
+		utf8_object_set(json_object_get(journal, "entries"), id, change);
 		err = save(work->daemon, journal);
 	}
 	pthread_mutex_unlock(&lock);
@@ -117,7 +117,7 @@ static bool is_discarded(const struct lvmd *daemon, const char *path)
 int lvmd_journal_started(struct lvmd_work *work, json_t *forced)
 {
 	char path[BASE_PATH_MAX];
-	int err = update(work, json_pack("{s:b,s:O*}", "clean", 0, "forced", forced));
+	int err = update(work, utf8_pack("{s:b,s:O*}", "clean", 0, "forced", forced));
 
 	if (!err)
 		return 0;
@@ -132,7 +132,7 @@ int lvmd_journal_started(struct lvmd_work *work, json_t *forced)
 
 void lvmd_journal_reset(struct lvmd_work *work)
 {
-	update(work, json_pack("{s:b,s:{}}", "clean", 0, "forced"));
+	update(work, utf8_pack("{s:b,s:{}}", "clean", 0, "forced"));
 }
 
 /* ---- those of all nodes ---- */
@@ -160,7 +160,7 @@ static json_t *journal_ask(const struct lvmd_work *work, const char *node)
 
 	if (!strcmp(node, work->node.name))
 		return lvmd_journal_get(work->daemon);
-	status = cmclconfd_ask(work, "node-call", json_pack("{s:s,s:s,s:{s:s}}", "node", node, "op",
+	status = cmclconfd_ask(work, "node-call", utf8_pack("{s:s,s:s,s:{s:s}}", "node", node, "op",
 							    "cmlvmd", "args", "op", "status"));
 	journal = json_object_get(status, "mirrors");
 	journal = is_journal(journal) ? json_incref(journal) : NULL;
@@ -185,7 +185,7 @@ static json_t *journals_ask(const struct lvmd_work *work, bool all)
 			journals = NULL;
 			break;
 		}
-		json_object_set_new(journals, name, journal ? journal : json_null());
+		utf8_object_set_new(journals, name, journal ? journal : json_null());
 	}
 	json_decref(nodes);
 	return journals;
@@ -211,7 +211,7 @@ static json_t *stamps_beside(json_t *journals, const char *id, const char *self)
 
 	json_object_foreach(journals, node, journal)
 		if (strcmp(node, self))
-			json_object_set(stamps, node, stamp_of(journal, id) ?: json_null());
+			utf8_object_set(stamps, node, stamp_of(journal, id) ?: json_null());
 	return stamps;
 }
 
@@ -221,11 +221,11 @@ void lvmd_journal_stopped(struct lvmd_work *work)
 	json_t *journals = journals_ask(work, true);
 
 	if (journals)
-		update(work, json_pack("{s:b,s:o,s:{}}", "clean", 1, "seen",
+		update(work, utf8_pack("{s:b,s:o,s:{}}", "clean", 1, "seen",
 				       stamps_beside(journals, lvmd_work_id(work),
 						     work->node.name), "forced"));
 	else
-		update(work, json_pack("{s:b,s:{}}", "clean", 0, "forced"));
+		update(work, utf8_pack("{s:b,s:{}}", "clean", 0, "forced"));
 	json_decref(journals);
 }
 

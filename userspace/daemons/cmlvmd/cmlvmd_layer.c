@@ -239,7 +239,7 @@ static void end(struct lvmd_layer *layer, int err, const char *message)
 
 	if (!err) {
 		job->error = 0;
-		job->result = json_pack("{s:s+}", "message", layer->work.name, message);
+		job->result = utf8_pack("{s:s+}", "message", layer->work.name, message);
 	}
 	json_decref(layer->definition);
 	lvmd_work_end(&layer->work);

@@ -129,8 +129,8 @@ static int admit(struct lvmd_work *work, const struct lvm_mirror *mirror, json_t
 		return refuse_unsure(work, why);
 	base_log(BASE_LOG_WARNING, "%s: %s is started by force on the legs that are present; "
 		 "what only the others have is lost", work->name, mirror->name);
-	json_object_set_new(forced, mirror->name,
-			    json_sprintf("%llx", (unsigned long long)slots_present(mirror)));
+	utf8_object_set_new(forced, mirror->name,
+			    utf8_sprintf("%llx", (unsigned long long)slots_present(mirror)));
 	return 0;
 }
 

@@ -64,14 +64,14 @@ static void drbd_take(const struct conf *conf, const char *node)
 
 		for (u16 k = 0; resource && k < package->node_count; k++)
 			if (!strcmp(package->node[k].name, node))
-				json_array_append_new(drbd_resources, json_string(resource));
+				json_array_append_new(drbd_resources, utf8_string(resource));
 	}
 }
 
 static void other_add(json_t *list, const char *name, const char *self)
 {
 	if (strcmp(name, self))
-		json_array_append_new(list, json_string(name));
+		json_array_append_new(list, utf8_string(name));
 }
 
 static void others_take(const struct conf *conf, const char *self)
@@ -79,7 +79,7 @@ static void others_take(const struct conf *conf, const char *self)
 	json_t *list = json_array();
 
 	json_decref(others);
-	others = json_pack("{s:o}", "", list);
+	others = utf8_pack("{s:o}", "", list);
 	for (u16 i = 0; i < conf->cluster.node_count; i++)
 		other_add(list, conf->cluster.node[i].name, self);
 	for (u16 i = 0; i < conf->package_count; i++) {
@@ -90,7 +90,7 @@ static void others_take(const struct conf *conf, const char *self)
 		list = json_array();
 		for (u16 k = 0; k < package->node_count; k++)
 			other_add(list, package->node[k].name, self);
-		json_object_set_new(others, package->name, list);
+		utf8_object_set_new(others, package->name, list);
 	}
 }
 
@@ -168,11 +168,11 @@ json_t *lvmd_node_others(const struct lvmd *daemon)
 static json_t *definition_of(const struct conf *conf, const struct conf_package *package,
 			     const struct conf_item *item, const struct conf_storage_kind *kind)
 {
-	json_t *definition = json_pack("{s:[]}", "sources");
+	json_t *definition = utf8_pack("{s:[]}", "sources");
 
 	while ((item = conf_item_next(conf, package, item, NULL)) &&
 	       conf_item_role(item) == CONF_ITEM_OF_STEP) {
-		json_t *value = json_string(conf_text(conf, item->value));
+		json_t *value = utf8_string(conf_text(conf, item->value));
 
 		if (conf_storage_above(item) == kind)
 			json_array_append_new(json_object_get(definition, "sources"), value);

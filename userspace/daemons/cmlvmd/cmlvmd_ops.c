@@ -28,7 +28,7 @@ static void finish(struct lvmd_work *work, int err, const char *message)
 {
 	if (!err) {
 		work->job->error = 0;
-		work->job->result = json_pack("{s:s++}", "message", "volume group ",
+		work->job->result = utf8_pack("{s:s++}", "message", "volume group ",
 					      argument(work->job, "vg"), message);
 		lvmd_table_settled_set(work->daemon->table, work->name);
 	} else if (work->name[0]) {

@@ -109,10 +109,10 @@ void lvmd_proof_judge(const struct lvmd *daemon, struct lvmd_proof *proof,
 	bool confirmed = !refuted && is_confirmed(proof, witnesses, note);
 	enum lvmd_guarded before = state_of(proof);
 
-	json_object_set_new(proof->record, "note", json_string(confirmed ? "" : note));
+	json_object_set_new(proof->record, "note", utf8_string(confirmed ? "" : note));
 	if (refuted || confirmed)
 		json_object_set_new(proof->record, "state",
-				    json_string(refuted ? LVMD_UNSHARED : LVMD_SEEN));
+				    utf8_string(refuted ? LVMD_UNSHARED : LVMD_SEEN));
 	else
 		json_object_del(proof->record, "state");
 	if (state_of(proof) == before)
@@ -137,7 +137,7 @@ void lvmd_proof_save(const struct lvmd *daemon)
 
 	if (!daemon->proofs->changed)
 		return;
-	all = json_pack("{s:O}", daemon->options.node, daemon->proofs->records);
+	all = utf8_pack("{s:O}", daemon->options.node, daemon->proofs->records);
 	text = json_dumps(all, JSON_COMPACT);
 	base_str_print(path, sizeof(path), RECORDS_FILE, daemon->options.run);
 	daemon->proofs->changed = !text || base_file_write(path, text, strlen(text), 0600);
@@ -176,8 +176,8 @@ static struct lvmd_proof *proof_add(struct lvmd_proofs *proofs, const struct scs
 	if (!proof)
 		return NULL;
 	proof->record = json_is_object(json_object_get(record, "nodes")) ? json_incref(record) :
-			json_pack("{s:{}}", "nodes");
-	json_object_set(proofs->records, key_of(disk), proof->record);
+			utf8_pack("{s:{}}", "nodes");
+	utf8_object_set(proofs->records, key_of(disk), proof->record);
 	proof->names = json_object();
 	proof->era = ++proofs->eras;
 	proof->next = proofs->first;
@@ -209,7 +209,7 @@ void lvmd_proof_stands(const struct lvmd_work *work, const struct scsi_disk *dis
 		proof->key = work->node.key;
 		proof->reserves = work->node.reserves;
 		base_str_print(proof->hold, sizeof(proof->hold), "%s", lvmd_work_id(work));
-		json_object_set_new(proof->names, work->name, json_true());
+		utf8_object_set_new(proof->names, work->name, json_true());
 		gate_tell(work->daemon, proof);
 	}
 	pthread_mutex_unlock(&proofs->lock);
@@ -330,7 +330,7 @@ json_t *lvmd_proof_unshared(const struct lvmd *daemon)
 			shown = strncmp(name, LVMD_DISK, strlen(LVMD_DISK)) ? name :
 									      device_of(proof);
 			if (state_of(proof) == LVMD_GUARD_UNSHARED && !base_json_named(list, shown))
-				json_array_append_new(list, json_pack(
+				json_array_append_new(list, utf8_pack(
 					"{s:s,s:s}", "name", shown, "note",
 					base_json_text(proof->record, "note")));
 		}

@@ -84,7 +84,7 @@ static json_t *view_make(const struct lvmd_proof *proof, const char *node)
 	json_t *views = json_object_get(proof->record, "nodes");
 
 	if (!json_is_object(json_object_get(views, node)))
-		json_object_set_new(views, node, json_object());
+		utf8_object_set_new(views, node, json_object());
 	return json_object_get(views, node);
 }
 
@@ -161,10 +161,10 @@ static void node_ask(void *arg, size_t index)
 	json_t *ids = json_array();
 
 	for (size_t i = 0; i < question->count; i++)
-		json_array_append_new(ids, json_string(batch->disk[question->disks[i]].id));
-	args = json_pack("{s:s,s:s,s:{s:s,s:{s:o,s:o}}}", "node", question->node, "op", "cmlvmd",
+		json_array_append_new(ids, utf8_string(batch->disk[question->disks[i]].id));
+	args = utf8_pack("{s:s,s:s,s:{s:s,s:{s:o,s:o}}}", "node", question->node, "op", "cmlvmd",
 			 "args", "op", "witness", "args", "disks", ids, "key",
-			 json_sprintf("0x%016llx", (unsigned long long)batch->key));
+			 utf8_sprintf("0x%016llx", (unsigned long long)batch->key));
 	question->err = call(batch->daemon, "cmclconfd.sock", "node-call", args, &question->reply);
 }
 
@@ -218,7 +218,7 @@ static void sight_set(const struct batch *batch, json_t *view, const char *sight
 {
 	if (base_json_is(view, "sight", sight))
 		return;
-	json_object_set_new(view, "sight", json_string(sight));
+	json_object_set_new(view, "sight", utf8_string(sight));
 	batch->daemon->proofs->changed = true;
 }
 
@@ -239,7 +239,7 @@ static void answer_take(const struct batch *batch, const struct lvmd_proof *proo
 	} else if (!strcmp(answer, LVMD_ABSENT) && !base_json_is(view, "sight", LVMD_SEEN)) {
 		sight_set(batch, view, answer);
 	}
-	json_object_update_new(view, json_pack(
+	json_object_update_new(view, utf8_pack(
 		"{s:s,s:I,s:I}", "why", why_of(question, answer), "tries", tries, "due_ns",
 		(json_int_t)(base_clock_ns() + looks * batch->daemon->options.look_ns)));
 }

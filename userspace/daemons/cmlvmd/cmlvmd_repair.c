@@ -98,7 +98,7 @@ static int wipe_diverged(struct lvmd_work *work, const struct lvm_mirror *mirror
 		err = lvm_exec(&work->lvm, disk, argv, NULL);
 		if (err)
 			ipc_job_fail(work->job, err, "%s: %s", disk, work->lvm.said);
-		json_array_append_new(disks, json_string(disk));
+		json_array_append_new(disks, utf8_string(disk));
 	}
 	return err;
 }

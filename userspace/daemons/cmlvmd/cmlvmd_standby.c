@@ -102,7 +102,7 @@ static json_t *look_remembering(struct ipc_job *job, const char *resource, const
 	if (err || !memory.rest)
 		said = err ? job->text : "";
 	lvmd_work_end(&work);
-	return json_pack("{s:I,s:I,s:s}", "frozen", memory.frozen, "rest", memory.rest,
+	return utf8_pack("{s:I,s:I,s:s}", "frozen", memory.frozen, "rest", memory.rest,
 			 "said", said);
 }
 
@@ -117,7 +117,7 @@ static void look(struct ipc_job *job)
 	json_array_foreach(names, i, name) {
 		const char *resource = json_string_value(name);
 
-		json_object_set_new(result, resource, look_remembering(job, resource,
+		utf8_object_set_new(result, resource, look_remembering(job, resource,
 				    json_object_get(job->args, resource)));
 	}
 	job->error = 0;

@@ -22,7 +22,7 @@ static json_t *volumes(const struct lvmd_work *work)
 
 		if (!lvm_dm_is_of(dm, &work->vg) || dm->part)
 			continue;
-		json_array_append_new(list, json_pack("{s:s,s:s++++,s:b}", "name", dm->lv, "path",
+		json_array_append_new(list, utf8_pack("{s:s,s:s++++,s:b}", "name", dm->lv, "path",
 						      work->daemon->options.dev, "/", dm->vg,
 						      "/", dm->lv, "open", dm->open > 0));
 	}
@@ -35,7 +35,7 @@ static json_t *devices(const struct lvm_vg *vg)
 
 	for (unsigned int i = 0; i < vg->pv_count; i++)
 		if (!vg->pv[i].missing)
-			json_array_append_new(list, json_string(vg->pv[i].name));
+			json_array_append_new(list, utf8_string(vg->pv[i].name));
 	return list;
 }
 
@@ -67,14 +67,14 @@ static json_t *group(struct lvmd_work *work, const json_t *holds)
 
 	lvmd_holder(holds, work->vg.uuid, work->node.name, &entry);
 	guarded = lvmd_proof_of_name(work->daemon, work->vg.name, note);
-	out = json_pack("{s:s,s:s,s:b,s:b,s:s?,s:o,s:o,s:s,s:o,s:o,s:i}", "name", work->vg.name,
+	out = utf8_pack("{s:s,s:s,s:b,s:b,s:s?,s:o,s:o,s:s,s:o,s:o,s:i}", "name", work->vg.name,
 			"uuid", work->vg.uuid, "aware", lvmd_work_aware(work), "active", active,
 			"mode", active ? mode : NULL, "holder", base_json_text_copy(entry, "node"),
 			"for", base_json_text_copy(entry, "for"), "reservation",
 			guarded_text(guarded), "lvs", volumes(work), "devices", devices(&work->vg),
 			"missing", (int)work->vg.missing);
 	if (note[0])
-		json_object_set_new(out, "note", json_string(note));
+		json_object_set_new(out, "note", utf8_string(note));
 	return out;
 }
 
@@ -106,7 +106,7 @@ static json_t *single_disks(const json_t *holds)
 		const char *id = json_string_value(json_object_get(entry, "id"));
 
 		if (id && !strncmp(id, LVMD_DISK, strlen(LVMD_DISK)))
-			json_array_append_new(list, json_pack(
+			json_array_append_new(list, utf8_pack(
 				"{s:s,s:o,s:o,s:o,s:o}", "id", id + strlen(LVMD_DISK),
 				"device", base_json_text_copy(entry, "name"),
 				"holder", base_json_text_copy(entry, "node"),
@@ -133,7 +133,7 @@ static json_t *layers(const struct lvmd_work *work, const json_t *holds)
 		if (holder == HOLDER_NONE)
 			continue;
 		json_array_append_new(
-			list, json_pack("{s:s,s:b,s:b,s:s?,s:o,s:o,s:s}", "name", name, "aware", 1,
+			list, utf8_pack("{s:s,s:b,s:b,s:s?,s:o,s:o,s:s}", "name", name, "aware", 1,
 					"active", holder == HOLDER_SELF, "mode",
 					holder == HOLDER_SELF ? "exclusive" : NULL, "holder",
 					base_json_text_copy(entry, "node"), "for",
@@ -164,7 +164,7 @@ void lvmd_status(struct ipc_job *job)
 	add_unseen(&work, holds, list);
 	work.vg = (struct lvm_vg){ 0 };
 	job->error = 0;
-	job->result = json_pack("{s:o,s:o,s:i}", "vgs", list, "disks", single_disks(holds),
+	job->result = utf8_pack("{s:o,s:o,s:i}", "vgs", list, "disks", single_disks(holds),
 				"hanging", (int)child_left());
 	json_object_set_new(job->result, "layers", layers(&work, holds));
 	json_object_set_new(job->result, "unshared", lvmd_proof_unshared(work.daemon));

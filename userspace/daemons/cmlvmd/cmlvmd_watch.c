@@ -69,7 +69,7 @@ static void pick_groups(struct lvmd_work *work, const json_t *holds, json_t *lis
 		if ((used && hold_lost(work, holds)) || (held && !lvmd_work_active(work)))
 			lvmd_table_settled_clear(work->daemon->table, work->vg.name);
 		if (used || !lvmd_table_settled(work->daemon->table, work->vg.name))
-			json_array_append_new(list, json_string(work->vg.name));
+			json_array_append_new(list, utf8_string(work->vg.name));
 	}
 	work->vg = (struct lvm_vg){ 0 };
 	lvm_vgs_free(&vgs);
@@ -94,7 +94,7 @@ static void pick_unseen(const struct lvmd_work *work, const json_t *holds, json_
 				dm = &work->dms.dm[j];
 		if (dm && lvmd_table_get(work->daemon->table, dm->vg, work->node.tag, &seen) &&
 		    lvmd_table_settled(work->daemon->table, dm->vg))
-			json_array_append_new(list, json_string(dm->vg));
+			json_array_append_new(list, utf8_string(dm->vg));
 		lvmd_vg_free(&seen);
 	}
 }
@@ -109,7 +109,7 @@ static void pick_disks(const struct lvmd_work *work, const json_t *holds, json_t
 
 		if (id && !strncmp(id, LVMD_DISK, strlen(LVMD_DISK)) &&
 		    lvmd_holder(holds, id, work->node.name, NULL) == HOLDER_SELF)
-			json_array_append_new(list, json_string(id));
+			json_array_append_new(list, utf8_string(id));
 	}
 }
 
@@ -124,7 +124,7 @@ static void pick_layers(const struct lvmd_work *work, const json_t *holds, json_
 
 		if (lvmd_layer_is_hold(entry) &&
 		    lvmd_holder(holds, id, work->node.name, NULL) == HOLDER_SELF)
-			json_array_append_new(list, json_string(name));
+			json_array_append_new(list, utf8_string(name));
 	}
 }
 
@@ -170,7 +170,7 @@ static void start_looks(struct ipc_job *job)
 	daemon->watching = false;
 	json_array_foreach(job->result, i, name) {
 		bool disk = !strncmp(json_string_value(name), LVMD_DISK, strlen(LVMD_DISK));
-		json_t *args = json_pack("{s:s}", "name", json_string_value(name));
+		json_t *args = utf8_pack("{s:s}", "name", json_string_value(name));
 
 		ipc_job_start(daemon->worker.jobs, &(struct ipc_job){
 			.args = args, .arg = daemon,

@@ -51,9 +51,9 @@ static void look(struct ipc_job *job)
 			sights[wanted++].disk = &disks[i];
 	scsi_sights_read(&guard, sights, wanted);
 	json_array_foreach(ids, at, id)
-		json_array_append_new(answers, json_string(answer_for(json_string_value(id) ?: "",
+		json_array_append_new(answers, utf8_string(answer_for(json_string_value(id) ?: "",
 								      sights, wanted)));
-	job->result = json_pack("{s:O}", "disks", answers);
+	job->result = utf8_pack("{s:O}", "disks", answers);
 	free(sights);
 	free(disks);
 }

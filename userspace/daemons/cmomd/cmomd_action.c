@@ -83,7 +83,7 @@ static void halt_finish(const struct work *work)
 	if (work->preview ||
 	    (strcmp(work->action->op, "haltcl") && strcmp(work->action->op, "leave")))
 		return;
-	call.args = json_pack("{s:s*}", "node", *work->name ? work->name : NULL);
+	call.args = utf8_pack("{s:s*}", "node", *work->name ? work->name : NULL);
 	omd_role_sign(&call, work->as);
 	base_str_print(path, sizeof(path), "%s/cmclconfd.sock", work->run);
 	ipc_call_path(path, &call, &reply);
@@ -120,7 +120,7 @@ static void run_command(struct ipc_job *job, const struct work *work)
 
 	free(run.output);
 	if (!code) {
-		job->result = json_pack("{s:s}", "message", *work->name ? "the node is a member" :
+		job->result = utf8_pack("{s:s}", "message", *work->name ? "the node is a member" :
 					"the cluster is up");
 		return;
 	}
@@ -139,7 +139,7 @@ static void work_run(struct ipc_job *job)
 	if (!work->action->command)
 		run_op(job, work);
 	else if (work->preview)
-		job->result = json_pack("{s:[],s:s}", "effects", "message", *work->name ?
+		job->result = utf8_pack("{s:[],s:s}", "effects", "message", *work->name ?
 					"the node joins the cluster, and packages that wait for "
 					"it start" :
 					"all nodes form the cluster, and its packages start");
@@ -169,7 +169,7 @@ static json_t *preview_of(json_t *result)
 {
 	json_t *effects = json_object_get(result, "effects");
 
-	return json_pack("{s:b,s:O,s:s}", "preview", 1, "effects", effects, "text",
+	return utf8_pack("{s:b,s:O,s:s}", "preview", 1, "effects", effects, "text",
 			 json_string_value(json_object_get(result, "message")) ?
 			 json_string_value(json_object_get(result, "message")) : "");
 }
@@ -264,18 +264,18 @@ static json_t *args_of(const struct work *work, const json_t *body)
 		json_t *value = json_object_get(body, passed[i]);
 
 		if (value && !json_is_null(value) && !json_is_false(value))
-			json_object_set(args, passed[i], value);
+			utf8_object_set(args, passed[i], value);
 	}
 	if (!strcmp(work->action->class, "package"))
-		json_object_set_new(args, "package", json_string(work->name));
+		json_object_set_new(args, "package", utf8_string(work->name));
 	else if (!strcmp(work->action->class, "node"))
-		json_object_set_new(args, "node", json_string(work->name));
+		json_object_set_new(args, "node", utf8_string(work->name));
 	if (work->action->enable >= 0)
 		json_object_set_new(args, "enable", json_boolean(work->action->enable));
 	/* An operation of its own: a cmcld of an earlier release would overlook an argument,
 	 * and carry the request out. */
 	if (work->preview && !work->action->command)
-		return json_pack("{s:s,s:o}", "op", work->action->op, "args", args);
+		return utf8_pack("{s:s,s:o}", "op", work->action->op, "args", args);
 	return args;
 }
 

@@ -36,7 +36,7 @@ static json_t *with_own(const struct omd_view *view, json_t *node)
 		json_t *value = json_object_get(view->status, field->name);
 
 		if (value && field->type & STATUS_OWN)
-			json_object_set(out, field->name, value);
+			utf8_object_set(out, field->name, value);
 	}
 	return out;
 }

@@ -20,7 +20,7 @@ static json_t *status_of(const struct omd *omd, const struct conf *conf)
 {
 	json_t *status = status_conf_document(conf, STATUS_CONF_STATES, omd->options.node);
 
-	json_object_set_new(status, "self", json_string(omd->options.node));
+	json_object_set_new(status, "self", utf8_string(omd->options.node));
 	json_object_set_new(status, "subnets", status_conf_subnets(conf));
 	return status;
 }

@@ -123,7 +123,7 @@ void expose_sample(struct expose *out, const struct expose_label *labels, double
 	char *text = labels_text(labels);
 
 	if (text && !json_object_get(out->seen, text)) {
-		json_object_set_new(out->seen, text, json_true());
+		utf8_object_set_new(out->seen, text, json_true());
 		head_write(out);
 		fprintf(out->file, "%s%s%s ", out->name, suffix_of(out), text);
 		number_write(out->file, value);

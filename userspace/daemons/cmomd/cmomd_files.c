@@ -16,7 +16,7 @@ static json_t *lines_of(char *text)
 	json_t *lines = json_array();
 
 	while (text && *text)
-		json_array_append_new(lines, json_string(strsep(&text, "\n")));
+		json_array_append_new(lines, utf8_string(strsep(&text, "\n")));
 	return lines;
 }
 
@@ -50,7 +50,7 @@ void omd_files_package(struct omd_call *call)
 	else if (!lines)
 		omd_reply_error(call, 500, ENOMEM, NULL, "out of memory");
 	else
-		omd_reply_json(call, 200, json_pack(
+		omd_reply_json(call, 200, utf8_pack(
 			"{s:s,s:I,s:b,s:o}", "package", name,
 			"generation", (json_int_t)conf->cluster.generation, "whole", whole,
 			"lines", lines));
@@ -69,7 +69,7 @@ static void on_history(void *arg, const struct omd_view *view)
 	history = json_deep_copy(json_object_get(view->answers->value, "history")) ?: json_array();
 	json_array_foreach(history, at, origin)
 		history_redact(origin);
-	omd_reply_json(arg, 200, json_pack("{s:o}", "history", history));
+	omd_reply_json(arg, 200, utf8_pack("{s:o}", "history", history));
 }
 
 void omd_files_history(struct omd_call *call)

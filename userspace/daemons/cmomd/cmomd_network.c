@@ -93,7 +93,7 @@ static json_t *subnet_of(const json_t *subnet, const json_t *interfaces)
 		if (json_object_get(addresses, base_json_text(interface, "address")))
 			json_array_append(own, interface);
 	json_object_del(item, "addresses");
-	json_object_set_new(item, "status", json_string(status_of(own)));
+	json_object_set_new(item, "status", utf8_string(status_of(own)));
 	json_object_set_new(item, "interfaces", own);
 	return item;
 }

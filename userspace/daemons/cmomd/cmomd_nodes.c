@@ -34,7 +34,7 @@ static void configuration_list(const struct omd_view *view, json_t *items)
 {
 	for (unsigned int i = 0; i < view->count; i++) {
 		const struct omd_answer *answer = &view->answers[i];
-		json_t *node = json_string(*answer->node ? answer->node : view->self);
+		json_t *node = utf8_string(*answer->node ? answer->node : view->self);
 
 		if (answer->value && !strcmp(answer->op, "gather"))
 			json_array_append_new(items, omd_object_with("node", node,

@@ -11,47 +11,47 @@
 
 static json_t *response(const char *text, json_t *schema)
 {
-	return json_pack("{s:s,s:{s:{s:o}}}", "description", text, "content", "application/json",
+	return utf8_pack("{s:s,s:{s:{s:o}}}", "description", text, "content", "application/json",
 			 "schema", schema);
 }
 
 static json_t *ref(const char *name)
 {
-	return json_pack("{s:s+}", "$ref", "#/components/schemas/", name);
+	return utf8_pack("{s:s+}", "$ref", "#/components/schemas/", name);
 }
 
 static json_t *responses(json_t *ok)
 {
-	return json_pack("{s:o,s:o,s:o}", "200", response("the answer", ok), "4XX",
+	return utf8_pack("{s:o,s:o,s:o}", "200", response("the answer", ok), "4XX",
 			 response("what is wrong with the request", ref("error")), "5XX",
 			 response("what keeps it from being answered", ref("error")));
 }
 
 static json_t *parameter(const char *in, const char *name, const char *text, json_t *schema)
 {
-	return json_pack("{s:s,s:s,s:s,s:b,s:o}", "in", in, "name", name, "description", text,
+	return utf8_pack("{s:s,s:s,s:s,s:b,s:o}", "in", in, "name", name, "description", text,
 			 "required", !strcmp(in, "path"), "schema", schema);
 }
 
 static json_t *string_schema(const char *pattern)
 {
-	return pattern ? json_pack("{s:s,s:s}", "type", "string", "pattern", pattern) :
-	       json_pack("{s:s}", "type", "string");
+	return pattern ? utf8_pack("{s:s,s:s}", "type", "string", "pattern", pattern) :
+	       utf8_pack("{s:s}", "type", "string");
 }
 
 static json_t *number_schema(int max)
 {
-	return json_pack("{s:s,s:i,s:i}", "type", "integer", "minimum", 1, "maximum", max);
+	return utf8_pack("{s:s,s:i,s:i}", "type", "integer", "minimum", 1, "maximum", max);
 }
 
 static json_t *query_parameters(void)
 {
-	json_t *where = json_pack("{s:s,s:o,s:i}", "type", "array", "items",
+	json_t *where = utf8_pack("{s:s,s:o,s:i}", "type", "array", "items",
 				  string_schema("^[A-Za-z0-9_.]+(!=|[=~<>]).*$"), "maxItems",
 				  QUERY_TERMS_MAX);
 	const char *names = "^-?[A-Za-z0-9_.]+(,-?[A-Za-z0-9_.]+)*$";
 
-	return json_pack("[o,o,o,o,o]",
+	return utf8_pack("[o,o,o,o,o]",
 			 parameter("query", "where", "FIELD=VALUE, also with != ~ < > <= >=; all "
 				   "have to hold", where),
 			 parameter("query", "fields", "only these, comma-separated",
@@ -65,13 +65,13 @@ static json_t *query_parameters(void)
 
 static json_t *class_schema(const struct omd_class *class)
 {
-	return json_pack("{s:s,s:s,s:o}", "type", "object", "description", class->text,
+	return utf8_pack("{s:s,s:s,s:o}", "type", "object", "description", class->text,
 			 "properties", omd_class_properties(class));
 }
 
 static json_t *list_schema(const char *class)
 {
-	return json_pack("{s:s,s:{s:{s:s},s:{s:s},s:{s:s},s:{s:s,s:o},s:{s:s},s:{s:s},s:{s:s}}}",
+	return utf8_pack("{s:s,s:{s:{s:s},s:{s:s},s:{s:s},s:{s:s,s:o},s:{s:s},s:{s:s},s:{s:s}}}",
 			 "type", "object", "properties", "class", "type", "string", "total",
 			 "type", "integer", "page", "type", "integer", "items", "type", "array",
 			 "items", ref(class), "node", "type", "string", "time", "type", "string",
@@ -80,7 +80,7 @@ static json_t *list_schema(const char *class)
 
 static json_t *operation(const char *text, json_t *parameters, json_t *ok)
 {
-	return json_pack("{s:s,s:o,s:o}", "summary", text, "parameters", parameters, "responses",
+	return utf8_pack("{s:s,s:o,s:o}", "summary", text, "parameters", parameters, "responses",
 			 responses(ok));
 }
 
@@ -91,37 +91,37 @@ static void class_paths(json_t *paths, const struct omd_class *class)
 	size_t used;
 
 	used = (size_t)snprintf(path, sizeof(path), "/v1/%s", class->name);
-	json_object_set_new(paths, path, json_pack("{s:o}", "get", operation(
+	utf8_object_set_new(paths, path, utf8_pack("{s:o}", "get", operation(
 		class->text, query_parameters(), list_schema(class->name))));
 	for (size_t i = 0; i < sizeof(class->key) / sizeof(class->key[0]) && class->key[i]; i++) {
 		used += (size_t)snprintf(path + used, sizeof(path) - used, "/{%s}", class->key[i]);
 		json_array_append_new(parameters, parameter("path", class->key[i], "names it",
 							    string_schema(NULL)));
 	}
-	json_object_set_new(paths, path, json_pack("{s:o}", "get", operation(
+	utf8_object_set_new(paths, path, utf8_pack("{s:o}", "get", operation(
 		"one of them", parameters, ref(class->name))));
 }
 
 static void action_path(json_t *paths, const struct omd_action *action)
 {
 	bool named = strcmp(action->class, "cluster");
-	json_t *properties = json_pack("{s:{s:s}}", "preview", "type", "boolean"), *post;
+	json_t *properties = utf8_pack("{s:{s:s}}", "preview", "type", "boolean"), *post;
 	char path[100];
 
 	if (action->args & OMD_ARG_NODE)
-		json_object_set_new(properties, "node", json_pack("{s:[s,s]}", "type", "string",
+		json_object_set_new(properties, "node", utf8_pack("{s:[s,s]}", "type", "string",
 								  "null"));
 	if (action->args & OMD_ARG_FORCE)
-		json_object_set_new(properties, "force", json_pack("{s:s}", "type", "boolean"));
+		json_object_set_new(properties, "force", utf8_pack("{s:s}", "type", "boolean"));
 	snprintf(path, sizeof(path), "/v1/%s%s/%s", action->class, named ? "/{name}" : "",
 		 action->verb);
-	post = operation(action->text, named ? json_pack("[o]", parameter(
+	post = operation(action->text, named ? utf8_pack("[o]", parameter(
 				 "path", "name", "names it", string_schema(NULL))) : json_array(),
 			 ref("done"));
-	json_object_set_new(post, "requestBody", json_pack(
+	json_object_set_new(post, "requestBody", utf8_pack(
 		"{s:b,s:{s:{s:{s:s,s:b,s:o}}}}", "required", 0, "content", "application/json",
 		"schema", "type", "object", "additionalProperties", 0, "properties", properties));
-	json_object_set_new(paths, path, json_pack("{s:o}", "post", post));
+	utf8_object_set_new(paths, path, utf8_pack("{s:o}", "post", post));
 }
 
 static void other_paths(json_t *paths)
@@ -145,14 +145,14 @@ static void other_paths(json_t *paths)
 	};
 
 	for (size_t i = 0; i < sizeof(other) / sizeof(other[0]); i++)
-		json_object_set_new(paths, other[i][0], json_pack(
+		utf8_object_set_new(paths, other[i][0], utf8_pack(
 			"{s:{s:s,s:{s:{s:s,s:{s:{}}}}}}", "get", "summary", other[i][1],
 			"responses", "200", "description", "the answer", "content", other[i][2]));
 }
 
 static json_t *schemas(void)
 {
-	json_t *schemas = json_pack(
+	json_t *schemas = utf8_pack(
 		"{s:{s:s,s:[s,s],s:{s:{s:s},s:{s:s,s:s},s:{s:s}}},s:{s:s,s:{s:{s:s},s:{s:s},"
 		"s:{s:s},s:{s:s},s:{s:s}}}}",
 		"error", "type", "object", "required", "error", "code", "properties", "error",
@@ -162,7 +162,7 @@ static json_t *schemas(void)
 		"type", "array", "text", "type", "string");
 
 	for (const struct omd_class *const *class = omd_classes; *class; class++)
-		json_object_set_new(schemas, (*class)->name, class_schema(*class));
+		utf8_object_set_new(schemas, (*class)->name, class_schema(*class));
 	return schemas;
 }
 
@@ -175,7 +175,7 @@ void omd_openapi(struct omd_call *call)
 	for (const struct omd_action *action = omd_actions; action->class; action++)
 		action_path(paths, action);
 	other_paths(paths);
-	omd_reply_json(call, 200, json_pack(
+	omd_reply_json(call, 200, utf8_pack(
 		"{s:s,s:{s:s,s:s,s:s},s:o,s:{s:o}}", "openapi", "3.1.0", "info", "title",
 		"Tocsin's cluster objects", "version", TOCSIN_VERSION, "description",
 		"web-page.rst has examples.", "paths", paths, "components", "schemas",

@@ -22,15 +22,15 @@ static void on_view(void *arg, const struct omd_view *view)
 		json_t *lines = json_object_get(answer->value, "events");
 
 		if (lines)
-			json_array_append_new(nodes, json_pack("{s:s,s:O}", "name", name, "events",
+			json_array_append_new(nodes, utf8_pack("{s:s,s:O}", "name", name, "events",
 							       lines));
 		else
-			json_array_append_new(missing, json_pack(
+			json_array_append_new(missing, utf8_pack(
 				"{s:s,s:o}", "node", name, "why",
 				output_failure(answer->error, answer->why)));
 		cut |= base_json_flag(answer->value, "cut");
 	}
-	omd_reply_json(arg, 200, json_pack("{s:s,s:o,s:b,s:O}", "package", argument(arg, "package"),
+	omd_reply_json(arg, 200, utf8_pack("{s:s,s:o,s:b,s:O}", "package", argument(arg, "package"),
 					   "lines", output_merge(nodes) ?: json_array(), "cut", cut,
 					   "missing", missing));
 }
@@ -39,7 +39,7 @@ void omd_output(struct omd_call *call)
 {
 	const char *name = argument(call, "package"), *events = argument(call, "events");
 	const struct conf *conf = omd_conf(call->omd);
-	json_auto_t *args = json_pack("{s:s*,s:b}", "package", name, "events",
+	json_auto_t *args = utf8_pack("{s:s*,s:b}", "package", name, "events",
 				      events && !strcmp(events, "1"));
 	char why[OMD_TEXT_MAX];
 

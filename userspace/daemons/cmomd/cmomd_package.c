@@ -24,7 +24,7 @@ static void drill_list(const struct omd_view *view, json_t *items)
 	json_t *drill;
 
 	json_object_foreach(all, package, drill) {
-		json_auto_t *name = json_string(package);
+		json_auto_t *name = utf8_string(package);
 
 		json_array_append_new(items, omd_object_with("package", name, drill));
 	}

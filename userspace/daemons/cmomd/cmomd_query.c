@@ -97,7 +97,7 @@ static json_t *events_wanted(const struct query *query)
 		else if (term->operator == QUERY_BELOW || term->operator == QUERY_AT_MOST)
 			until = (time_t)(term->number / 1e6) + 1;
 	}
-	args = json_pack("{s:I,s:i}", "since", (json_int_t)since, "limit", QUERY_LIMIT_MAX);
+	args = utf8_pack("{s:I,s:i}", "since", (json_int_t)since, "limit", QUERY_LIMIT_MAX);
 	if (until)
 		json_object_set_new(args, "until", json_integer(until));
 	return args;
@@ -158,9 +158,9 @@ static json_t *missing_of(const struct omd_view *view)
 		const struct omd_answer *answer = &view->answers[i];
 
 		if (!answer->value)
-			json_array_append_new(missing, json_pack(
+			json_array_append_new(missing, utf8_pack(
 				"{s:s,s:o}", "node", *answer->node ? answer->node : view->self,
-				"why", json_string(answer->why)));
+				"why", utf8_string(answer->why)));
 	}
 	return missing;
 }
@@ -174,7 +174,7 @@ static json_t *now_text(void)
 	gettimeofday(&now, NULL);
 	gmtime_r(&now.tv_sec, &utc);
 	strftime(text, sizeof(text), "%Y-%m-%dT%H:%M:%S", &utc);
-	return json_sprintf("%s.%03dZ", text, (int)(now.tv_usec / 1000));
+	return utf8_sprintf("%s.%03dZ", text, (int)(now.tv_usec / 1000));
 }
 
 static void list_answer(struct asked *asked, const struct omd_view *view, const json_t *items)
@@ -186,7 +186,7 @@ static void list_answer(struct asked *asked, const struct omd_view *view, const 
 	size_t total;
 
 	page = query_run(query, items, &total);
-	answer = json_pack("{s:s,s:I,s:i,s:o,s:s,s:o,s:o}", "class", asked->class->name, "total",
+	answer = utf8_pack("{s:s,s:I,s:i,s:o,s:s,s:o,s:o}", "class", asked->class->name, "total",
 			   (json_int_t)total, "page", query->page ? (int)query->page : 1, "items",
 			   page, "node", view->self, "time", now_text(), "missing",
 			   missing_of(view));

@@ -118,9 +118,9 @@ void omd_reply_error(struct omd_call *call, int status, int code, const char *re
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
-	json = json_pack("{s:o,s:i}", "error", json_string(text), "code", code);
+	json = utf8_pack("{s:o,s:i}", "error", utf8_string(text), "code", code);
 	if (remedy && json)
-		json_object_set_new(json, "remedy", json_string(remedy));
+		json_object_set_new(json, "remedy", utf8_string(remedy));
 	shared = omd_shared_json(json);
 	response = response_of(shared);
 	omd_shared_drop(shared);

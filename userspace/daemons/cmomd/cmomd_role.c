@@ -33,7 +33,7 @@ json_t *omd_role_as(const struct omd_call *call)
 {
 	if (omd_who_is_root(call))
 		return NULL;
-	return json_pack("{s:s,s:s}", "user", *call->user ? call->user : "-", "host",
+	return utf8_pack("{s:s,s:s}", "user", *call->user ? call->user : "-", "host",
 			 omd_role_host(call));
 }
 
@@ -83,7 +83,7 @@ static json_t *packages_of(const struct conf *conf, const struct role_user *user
 
 	for (u16 i = 0; conf && i < conf->package_count; i++)
 		if (role_of(conf, user, conf->package[i].name) >= ROLE_PACKAGE_ADMIN)
-			json_array_append_new(list, json_string(conf->package[i].name));
+			json_array_append_new(list, utf8_string(conf->package[i].name));
 	return list;
 }
 
@@ -99,7 +99,7 @@ json_t *omd_role_json(const struct omd_call *call)
 							   ROLE_FULL_ADMIN));
 	for (char *at = name; *at; at++)
 		*at = (char)tolower((unsigned char)*at);
-	return json_pack("{s:o,s:s,s:s,s:{s:b,s:b,s:b,s:o}}", "user", json_string(call->user),
+	return utf8_pack("{s:o,s:s,s:s,s:{s:b,s:b,s:b,s:o}}", "user", utf8_string(call->user),
 			 "host", user.host, "role", name, "may", "package",
 			 role >= ROLE_PACKAGE_ADMIN, "node", role >= ROLE_FULL_ADMIN, "cluster",
 			 role >= ROLE_FULL_ADMIN, "packages", packages_of(conf, &user));

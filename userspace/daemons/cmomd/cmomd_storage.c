@@ -54,7 +54,7 @@ static void of_daemon(const struct omd_view *view, const char *daemon, const cha
 
 	for (unsigned int i = 0; i < view->count; i++) {
 		const struct omd_answer *answer = &view->answers[i];
-		json_t *node = json_string(*answer->node ? answer->node : view->self);
+		json_t *node = utf8_string(*answer->node ? answer->node : view->self);
 
 		if (!strcmp(answer->daemon, daemon))
 			json_array_foreach(json_object_get(answer->value, list), k, entry)
@@ -75,7 +75,7 @@ static void disks_of(const json_t *group, json_t *items)
 	size_t i;
 
 	json_array_foreach(json_object_get(group, "devices"), i, device)
-		json_array_append_new(items, json_pack(
+		json_array_append_new(items, utf8_pack(
 			"{s:O,s:O,s:O,s:n,s:O?,s:O?}", "node", json_object_get(group, "node"),
 			"device", device, "volume_group", json_object_get(group, "name"), "id",
 			"holder", json_object_get(group, "holder"), "for",

@@ -20,7 +20,7 @@ static json_t *story_of(const struct omd_view *view, const char *package, const 
 
 	for (unsigned int i = 0; i < view->count; i++) {
 		const struct omd_answer *answer = &view->answers[i];
-		json_auto_t *name = json_string(*answer->node ? answer->node : view->self);
+		json_auto_t *name = utf8_string(*answer->node ? answer->node : view->self);
 
 		if (!strcmp(answer->op, "incidents") && base_json_flag(answer->value, "recorded"))
 			question.found = answer->value;
@@ -29,8 +29,8 @@ static json_t *story_of(const struct omd_view *view, const char *package, const 
 		if (answer->value)
 			json_array_append_new(nodes, omd_object_with("name", name, answer->value));
 		else
-			json_array_append_new(nodes, json_pack("{s:O,s:o}", "name", name, "error",
-							       json_string(answer->why)));
+			json_array_append_new(nodes, utf8_pack("{s:O,s:o}", "name", name, "error",
+							       utf8_string(answer->why)));
 	}
 	return story_ask(&question);
 }
@@ -45,7 +45,7 @@ static const char *argument(const struct omd_call *call, const char *name)
 static int events_look(struct omd *omd, void (*done)(void *arg, const struct omd_view *view),
 		       struct omd_call *call)
 {
-	json_auto_t *wanted = json_pack("{s:i,s:b,s:s*,s:s*}", "limit", EVENTS_MAX, "case", true,
+	json_auto_t *wanted = utf8_pack("{s:i,s:b,s:s*,s:s*}", "limit", EVENTS_MAX, "case", true,
 					"package", argument(call, "package"),
 					"incident", argument(call, "incident"));
 
@@ -83,12 +83,12 @@ static bool time_take(const struct omd_call *call, const char *name, json_t *wan
 	double seconds = strtod(text, &end);
 
 	return end > text && !*end && seconds >= 0 &&
-	       !json_object_set_new(wanted, name, json_real(seconds));
+	       !utf8_object_set_new(wanted, name, json_real(seconds));
 }
 
 void omd_incidents(struct omd_call *call)
 {
-	json_auto_t *wanted = json_pack("{s:s*}", "package", argument(call, "package"));
+	json_auto_t *wanted = utf8_pack("{s:s*}", "package", argument(call, "package"));
 
 	if (!time_take(call, "since", wanted) || !time_take(call, "until", wanted))
 		omd_reply_error(call, 400, EINVAL, NULL, "since and until are seconds since 1970");

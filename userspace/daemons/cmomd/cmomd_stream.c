@@ -90,7 +90,7 @@ static struct omd_shared *status_text(const struct stream *stream, unsigned int 
 
 	for (int i = 0; i < LISTS; i++)
 		if (mask & 1U << i)
-			json_object_set(data, list_names[i], all->list[i]);
+			utf8_object_set(data, list_names[i], all->list[i]);
 	redact_replace(&reader, &data);
 	if (!all->event[mask] || !json_equal(data, all->data[mask])) {
 		event_forget(all, mask);
@@ -113,7 +113,7 @@ static struct omd_shared *next_text(struct stream *stream)
 		/* What follows is whole again. */
 		memset(stream->told, 0, sizeof(stream->told));
 		if (all->down)
-			return event_make("down", all->count, json_pack(
+			return event_make("down", all->count, utf8_pack(
 				"{s:s}", "why", "cmcld does not run on this node"));
 	}
 	for (int i = 0; i < LISTS && !all->down; i++) {

@@ -25,7 +25,7 @@ json_t *omd_class_properties(const struct omd_class *class)
 	json_t *properties = json_object();
 
 	for (const struct omd_field *field = class->fields; field && field->name; field++)
-		json_object_set_new(properties, field->name, json_pack(
+		utf8_object_set_new(properties, field->name, utf8_pack(
 			"{s:[s,s],s:s}", "type", field->type, "null", "description", field->text));
 	if (class->object)
 		status_schema_add(properties, class->object, 0);
@@ -38,7 +38,7 @@ json_t *omd_object_with(const char *name, const json_t *value, const json_t *obj
 {
 	json_t *out = json_object();
 
-	json_object_set(out, name, (json_t *)value);
+	utf8_object_set(out, name, (json_t *)value);
 	json_object_update_missing(out, (json_t *)object);
 	return out;
 }

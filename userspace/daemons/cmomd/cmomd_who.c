@@ -202,7 +202,7 @@ static void name_run(struct ipc_job *job)
 	char space[4096];
 
 	if (!getpwuid_r(call->client->uid, &entry, space, sizeof(space), &found) && found)
-		job->result = json_string(entry.pw_name);
+		job->result = utf8_string(entry.pw_name);
 }
 
 static void name_done(struct ipc_job *job)
@@ -233,7 +233,7 @@ static void me_answer(struct omd_call *call)
 	json_t *me = omd_role_json(call);
 
 	session_token(call, token);
-	json_object_set_new(me, "token", json_string(token));
+	json_object_set_new(me, "token", utf8_string(token));
 	omd_reply_json(call, 200, me);
 }
 

@@ -209,7 +209,7 @@ static json_t *with_fields(const struct query *query, json_t *item)
 		return json_incref(item);
 	out = json_object();
 	for (unsigned int i = 0; i < query->field_count; i++)
-		json_object_set_new(out, query->field[i], picked(item, query->field[i]));
+		utf8_object_set_new(out, query->field[i], picked(item, query->field[i]));
 	return out;
 }
 

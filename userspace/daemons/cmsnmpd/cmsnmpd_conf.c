@@ -21,7 +21,7 @@ json_t *snmpd_conf_read(const char *etc)
 	json_object_set_new(status, "subnets", status_conf_subnets(conf));
 	json_array_foreach(json_object_get(status, "packages"), i, package)
 		json_object_set_new(package, "why",
-				    json_string("cmcld does not run on the node that answers"));
+				    utf8_string("cmcld does not run on the node that answers"));
 	free(conf);
 	return status;
 }

@@ -47,7 +47,7 @@ static json_t *members_of(const json_t *state, const json_t *nodes)
 			const char *subnet = subnet_of(state, base_json_text(entry, "address"));
 			json_int_t count = json_integer_value(json_object_get(members, subnet));
 
-			json_object_set_new(members, subnet, json_integer(count + 1));
+			utf8_object_set_new(members, subnet, json_integer(count + 1));
 		}
 	}
 	return members;
@@ -78,10 +78,10 @@ json_t *snmpd_interfaces(const json_t *state)
 			json_t *copy = json_copy(entry);
 
 			json_object_set(copy, "node", json_object_get(node, "name"));
-			json_object_set_new(copy, "subnet", json_string(subnet));
+			json_object_set_new(copy, "subnet", utf8_string(subnet));
 			standby_take(copy);
 			if (alone || !is_heard(state, node))
-				json_object_set_new(copy, "status", json_string("unknown"));
+				json_object_set_new(copy, "status", utf8_string("unknown"));
 			json_array_append_new(list, copy);
 		}
 	json_decref(members);

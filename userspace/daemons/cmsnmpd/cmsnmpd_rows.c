@@ -170,8 +170,8 @@ static void cluster_row(const struct rows *rows)
 		nodes += base_json_is(entry, "status", "down");
 	json_array_foreach(rows->problems, i, entry)
 		packages += problem_has(entry, PROBLEM_OUTAGE);
-	json_object_set_new(object, "status", json_string(snmpd_cluster_word(state)));
-	json_object_set_new(object, "waits", json_string(base_json_text(
+	json_object_set_new(object, "status", utf8_string(snmpd_cluster_word(state)));
+	json_object_set_new(object, "waits", utf8_string(base_json_text(
 				    json_object_get(cluster, "waiting"), "for")));
 	json_object_set(object, "self", json_object_get(state, "self"));
 	json_object_set(object, "cmcld", json_object_get(state, "cmcld"));
@@ -229,7 +229,7 @@ static void subnet_row(const struct rows *rows, const json_t *subnet)
 	struct snmpd_oid index = index_of(name, NULL);
 	json_t *object = json_copy((json_t *)subnet);
 
-	json_object_set_new(object, "status", json_string(subnet_word(
+	json_object_set_new(object, "status", utf8_string(subnet_word(
 			json_object_get(rows->image->state, "interfaces"), name)));
 	row_made(rows, SUBNETS, subnet_columns, object, &index);
 }

@@ -36,9 +36,9 @@ json_t *snmpd_document(const json_t *state)
 		json_array_append_new(nodes, node);
 	}
 	if (base_json_is(base_json_named(news, base_json_text(state, "self")), "status", "up"))
-		json_object_set_new(cluster, "status", json_string("up"));
+		json_object_set_new(cluster, "status", utf8_string("up"));
 	else if (base_json_is(cluster, "status", "up"))
-		json_object_set_new(cluster, "status", json_string("down"));
+		json_object_set_new(cluster, "status", utf8_string("down"));
 	json_object_set_new(out, "cluster", cluster);
 	json_object_set_new(out, "nodes", nodes);
 	json_object_set(out, "self", json_object_get(state, "self"));
@@ -48,7 +48,7 @@ json_t *snmpd_document(const json_t *state)
 
 json_t *snmpd_state_new(const char *self)
 {
-	return json_pack("{s:s, s:b, s:{}, s:[], s:[], s:[], s:[], s:{s:{}, s:{}, s:{}}}",
+	return utf8_pack("{s:s, s:b, s:{}, s:[], s:[], s:[], s:[], s:{s:{}, s:{}, s:{}}}",
 			 "self", self, "cmcld", 0, "status", "nodes", "packages", "holds",
 			 "subnets", "last", "nodes", "packages", "interfaces");
 }
@@ -80,7 +80,7 @@ static void cluster_since(json_t *last, u64 now_ns)
 
 	if (!json_object_size(nodes) || base_json_is(last, "cluster", word))
 		return;
-	json_object_set_new(last, "cluster", json_string(word));
+	json_object_set_new(last, "cluster", utf8_string(word));
 	json_object_set_new(last, "cluster_ns", json_integer((json_int_t)now_ns));
 }
 
@@ -99,10 +99,10 @@ static void last_nodes(json_t *last, const json_t *state, u64 now_ns)
 
 		if (!strcmp(now, was) || (!strcmp(now, "unknown") && *was))
 			continue;
-		json_object_set_new(known, name, json_string(now));
+		utf8_object_set_new(known, name, utf8_string(now));
 		if (strcmp(name, self))
 			continue;
-		json_object_set_new(last, "event", json_string(now));
+		json_object_set_new(last, "event", utf8_string(now));
 		json_object_set_new(last, "event_ns", json_integer((json_int_t)now_ns));
 	}
 	json_object_set_new(last, "nodes", known);
@@ -119,7 +119,7 @@ static void last_packages(json_t *last, const json_t *state)
 		const char *name = base_json_text(package, "name");
 
 		if (!base_json_is(package, "status", "unknown") || !json_object_get(known, name))
-			json_object_set(known, name, package);
+			utf8_object_set(known, name, package);
 	}
 	json_object_set_new(last, "packages", known);
 }
@@ -132,7 +132,7 @@ static void last_interfaces(json_t *last, const json_t *state)
 
 	json_array_foreach(json_object_get(state, "interfaces"), i, interface)
 		if (!base_json_is(interface, "status", "unknown"))
-			json_object_set(known, base_json_text(interface, "address"), interface);
+			utf8_object_set(known, base_json_text(interface, "address"), interface);
 	json_object_set_new(last, "interfaces", known);
 }
 
@@ -197,7 +197,7 @@ json_t *snmpd_state_configured(const json_t *old, const json_t *configuration)
 		return state;
 	json_object_set(state, "status", (json_t *)configuration);
 	for (int i = 0; i < 2; i++)
-		json_object_set(state, lists[i], json_object_get(configuration, lists[i]));
+		utf8_object_set(state, lists[i], json_object_get(configuration, lists[i]));
 	json_object_set_new(state, "interfaces", snmpd_interfaces(state));
 	return state;
 }
@@ -224,7 +224,7 @@ json_t *snmpd_state_news(const json_t *old, const json_t *news, u64 now_ns)
 	json_object_set_new(state, "cmcld", json_true());
 	for (int i = 0; i < 3; i++)
 		if (json_is_array(json_object_get(news, lists[i])))
-			json_object_set(state, lists[i], json_object_get(news, lists[i]));
+			utf8_object_set(state, lists[i], json_object_get(news, lists[i]));
 	if (json_object_get(news, "nodes"))
 		json_object_set_new(state, "interfaces", snmpd_interfaces(state));
 	last_nodes(last, state, now_ns);
@@ -244,7 +244,7 @@ static json_t *node_gone(const json_t *node, const char *ended)
 {
 	bool here = base_json_is(node, "name", ended);
 
-	return json_pack("{s:s, s:s, s:s}", "name", base_json_text(node, "name"),
+	return utf8_pack("{s:s, s:s, s:s}", "name", base_json_text(node, "name"),
 			 "status", here ? "down" : "unknown",
 			 "state", here ? "halted" : "unknown");
 }
@@ -259,7 +259,7 @@ static json_t *parts_gone(const json_t *list)
 	json_array_foreach(list, i, entry) {
 		json_t *part = json_copy(entry);
 
-		json_object_set_new(part, "status", json_string("unknown"));
+		json_object_set_new(part, "status", utf8_string("unknown"));
 		json_array_append_new(parts, part);
 	}
 	return parts;
@@ -269,13 +269,13 @@ static json_t *package_gone(const json_t *package)
 {
 	json_t *entry = json_copy((json_t *)package);
 
-	json_object_set_new(entry, "status", json_string("unknown"));
-	json_object_set_new(entry, "state", json_string("unknown"));
+	json_object_set_new(entry, "status", utf8_string("unknown"));
+	json_object_set_new(entry, "state", utf8_string("unknown"));
 	json_object_set_new(entry, "node", json_null());
 	json_object_set_new(entry, "services", parts_gone(json_object_get(package, "services")));
 	json_object_set_new(entry, "addresses",
 			    parts_gone(json_object_get(package, "addresses")));
-	json_object_set_new(entry, "why", json_string("cmcld does not run on the node that "
+	json_object_set_new(entry, "why", utf8_string("cmcld does not run on the node that "
 						      "answers"));
 	return entry;
 }

@@ -181,7 +181,7 @@ void snmpd_changes_package(const struct snmpd_teller *teller, const json_t *old,
 	if (phase_of(old) != DOWN && phase_of(new) != DOWN &&
 	    !json_equal(json_object_get(old, "run"), json_object_get(new, "run"))) {
 		between = json_copy((json_t *)new);
-		json_object_set_new(between, "status", json_string("down"));
+		json_object_set_new(between, "status", utf8_string("down"));
 		json_object_set(between, "node", json_object_get(old, "node"));
 		change.new = between;
 		one_step(&change);

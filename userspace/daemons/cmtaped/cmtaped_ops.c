@@ -74,10 +74,10 @@ static json_t *taken(const struct taped_work *work)
 	if (taped_table_link(work->daemon->table, work->tape.name, path))
 		base_log(BASE_LOG_WARNING, "%s: no link could be made below %s/tape; is it full?",
 			 work->tape.name, work->daemon->options.run);
-	result = json_pack("{s:s++,s:s,s:b}", "message", work->tape.name,
+	result = utf8_pack("{s:s++,s:s,s:b}", "message", work->tape.name,
 			   " belongs to this node: ", path, "device", path, "protected", protected);
 	if (!protected)
-		json_object_set_new(result, "note", json_pack("s+", work->tape.name, ": the device "
+		json_object_set_new(result, "note", utf8_pack("s+", work->tape.name, ": the device "
 							      "itself is not protected, because it "
 							      "does not support reservations"));
 	return result;
@@ -135,7 +135,7 @@ static void release(struct ipc_job *job)
 		err = holder_release(&holder);
 	}
 	if (!err)
-		job->result = json_pack("{s:s+}", "message", work.tape.name,
+		job->result = utf8_pack("{s:s+}", "message", work.tape.name,
 					needed ? " is released" : " was not claimed");
 	taped_work_end(&work);
 }

@@ -36,14 +36,14 @@ static json_t *show(const struct taped *daemon, const struct conf_tape *tape,
 	taped_table_get(daemon->table, tape->serial, &entry);
 	if (device)
 		scsi_tape_path(device, daemon->options.dev, path);
-	out = json_pack("{s:s,s:s,s:s,s:s?,s:s?,s:o,s:o,s:b,s:s}", "name", tape->name, "serial",
+	out = utf8_pack("{s:s,s:s,s:s,s:s?,s:s?,s:o,s:o,s:b,s:s}", "name", tape->name, "serial",
 			tape->serial, "type", tape->library ? "library" : "drive", "device",
 			device ? path : NULL, "product", device ? device->product : NULL, "holder",
 			base_json_text_copy(who == HOLDER_NONE ? NULL : hold, "node"), "for",
 			base_json_text_copy(who == HOLDER_NONE ? NULL : hold, "for"), "claimed",
 			entry.what_for[0] != '\0', "reservation", guarded_text(entry.guarded));
 	if (entry.note[0])
-		json_object_set_new(out, "note", json_string(entry.note));
+		json_object_set_new(out, "note", utf8_string(entry.note));
 	return out;
 }
 
@@ -62,7 +62,7 @@ void taped_status(struct ipc_job *job)
 						 scsi_tapes_find(tapes, conf->tape[i].serial),
 						 holds));
 	free(conf);
-	job->result = json_pack("{s:o,s:b,s:i}", "drives", list, "cmcld", holds != NULL,
+	job->result = utf8_pack("{s:o,s:b,s:i}", "drives", list, "cmcld", holds != NULL,
 				"hanging", (int)child_left());
 	json_decref(holds);
 	free(tapes);

@@ -84,8 +84,8 @@ static int write_claims(struct taped_table *table)
 
 	for (const struct slot *slot = table->first; slot; slot = slot->next)
 		if (slot->entry.what_for[0])
-			json_object_set_new(claims, slot->entry.serial,
-					    json_pack("{s:s,s:s,s:i}", "name", slot->entry.name,
+			utf8_object_set_new(claims, slot->entry.serial,
+					    utf8_pack("{s:s,s:s,s:i}", "name", slot->entry.name,
 						      "for", slot->entry.what_for, "guarded",
 						      (int)slot->entry.guarded));
 	text = json_dumps(claims, JSON_COMPACT);

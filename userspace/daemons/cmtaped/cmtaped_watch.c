@@ -19,7 +19,7 @@ static void look_at(struct ipc_job *job)
 
 void taped_watch_look(struct taped *daemon, const char *serial)
 {
-	json_t *args = json_pack("{s:s}", "serial", serial);
+	json_t *args = utf8_pack("{s:s}", "serial", serial);
 
 	ipc_job_start(daemon->worker.jobs, &(struct ipc_job){
 		.args = args, .arg = daemon, .run = look_at });
@@ -55,11 +55,11 @@ static void pick(struct ipc_job *job)
 	taped_conf_read(daemon, &conf, NULL, text);
 	for (u16 i = 0; conf && i < conf->tape_count; i++)
 		if (needs_look(daemon, &conf->tape[i], holds))
-			json_array_append_new(job->result, json_string(conf->tape[i].serial));
+			json_array_append_new(job->result, utf8_string(conf->tape[i].serial));
 	/* Claimed, and no longer configured. */
 	for (unsigned int i = 0; conf && i < count; i++)
 		if (entry[i].what_for[0] && !conf_tape_find(conf, entry[i].serial))
-			json_array_append_new(job->result, json_string(entry[i].serial));
+			json_array_append_new(job->result, utf8_string(entry[i].serial));
 	free(conf);
 	json_decref(holds);
 }

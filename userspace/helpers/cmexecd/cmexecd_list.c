@@ -21,7 +21,7 @@ static json_t *user_of(uid_t uid)
 	char room[NAMES_SIZE];
 
 	getpwuid_r(uid, &entry, room, sizeof(room), &found);
-	return found ? json_string(found->pw_name) : json_sprintf("%u", (unsigned int)uid);
+	return found ? utf8_string(found->pw_name) : utf8_sprintf("%u", (unsigned int)uid);
 }
 
 static json_t *group_of(gid_t gid)
@@ -30,7 +30,7 @@ static json_t *group_of(gid_t gid)
 	char room[NAMES_SIZE];
 
 	getgrgid_r(gid, &entry, room, sizeof(room), &found);
-	return found ? json_string(found->gr_name) : json_sprintf("%u", (unsigned int)gid);
+	return found ? utf8_string(found->gr_name) : utf8_sprintf("%u", (unsigned int)gid);
 }
 
 static bool is_mount_point(const char *path)
@@ -69,14 +69,14 @@ static json_t *entry_of(const FTSENT *file, const char *name, const char *left_o
 	ssize_t length = S_ISLNK(st->st_mode) ?
 			 readlink(file->fts_path, target, sizeof(target)) : 0;
 
-	return json_pack("{s:o,s:s,s:i,s:o,s:o,s:I,s:o*,s:o*,s:s*}",
+	return utf8_pack("{s:o,s:s,s:i,s:o,s:o,s:I,s:o*,s:o*,s:s*}",
 			 "name", ipc_bytes_of_text(name),
 			 "type", type, "mode", (int)(st->st_mode & 07777),
 			 "user", user_of(st->st_uid),
 			 "group", group_of(st->st_gid), "time", (json_int_t)st->st_mtime,
 			 "target", length > 0 ? ipc_bytes(target, (size_t)length) : NULL,
 			 "label",
-			 base_label_read(file->fts_path, label) ? json_string(label) : NULL,
+			 base_label_read(file->fts_path, label) ? utf8_string(label) : NULL,
 			 "left_out", left_out);
 }
 
@@ -174,7 +174,7 @@ static void run_list(struct ipc_job *job)
 	json_t *entries = json_array(), *entry;
 	size_t i;
 
-	job->result = json_pack("{s:o}", "entries", entries);
+	job->result = utf8_pack("{s:o}", "entries", entries);
 	ipc_bytes_text(json_object_get(job->args, "path"), top, sizeof(top));
 	if (*top != '/') {
 		ipc_job_fail(job, EINVAL, "a path must be absolute");
@@ -206,7 +206,7 @@ static void run_get(struct ipc_job *job)
 	if (got < 0)
 		execd_place_fail(job, &place, -errno);
 	else
-		job->result = json_pack("{s:o}", "data", ipc_bytes(job->data, (size_t)got));
+		job->result = utf8_pack("{s:o}", "data", ipc_bytes(job->data, (size_t)got));
 	close(fd);
 }
 

@@ -27,7 +27,7 @@ static bool is_led_here(const struct execd *daemon)
 static void summary_put(const struct execd *daemon, const json_t *record)
 {
 	json_t *node = json_array_get(json_object_get(record, "todo"), 0);
-	json_auto_t *summary = json_pack("{s:O*,s:O*,s:O*}",
+	json_auto_t *summary = utf8_pack("{s:O*,s:O*,s:O*}",
 		"serial", json_object_get(record, "serial"), "why", json_object_get(record, "why"),
 		"stopped_at", json_object_get(record, "failed_on") ? node : NULL);
 	char path[BASE_PATH_MAX], *text = json_dumps(summary, JSON_COMPACT);
@@ -78,7 +78,7 @@ static void get(struct ipc_job *job, const char *path)
 		return;
 	}
 	boot[strcspn(boot, "\n")] = '\0';
-	job->result = json_pack("{s:b,s:s,s:o*}", "leads", leads, "boot", boot, "record",
+	job->result = utf8_pack("{s:b,s:s,s:o*}", "leads", leads, "boot", boot, "record",
 				json_load_file(path, 0, NULL));
 	free(boot);
 }

@@ -91,9 +91,9 @@ static void answer(struct run *run, bool anyway)
 	}
 	if (!anyway && !done && !news)
 		return;
-	result = done ? json_pack("{s:i}", "code", run->code) : json_object();
+	result = done ? utf8_pack("{s:i}", "code", run->code) : json_object();
 	for (int i = 0; i < 2; i++)
-		json_object_set_new(result, stream_names[i],
+		utf8_object_set_new(result, stream_names[i],
 				    ipc_bytes(run->stream[i].data, run->stream[i].size));
 	ipc_reply_result(run->waiting, result);
 	run->waiting = NULL;

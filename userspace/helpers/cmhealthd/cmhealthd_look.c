@@ -161,7 +161,7 @@ static void cluster_read(void)
 {
 	static json_t *last;
 	u64 now_ns = base_clock_ns();
-	json_auto_t *table = ask("attributes", json_pack("{s:s}", "scope", replicas));
+	json_auto_t *table = ask("attributes", utf8_pack("{s:s}", "scope", replicas));
 	json_t *own = base_json_find(json_object_get(table, "instances"), "node",
 				     base_json_text(table, "self"));
 	bool live = base_json_flag(own, "member") || is_detached(last);
@@ -188,7 +188,7 @@ static void *watch(void *unused)
 
 		health_resource_judge(&resource, &health, base_clock_ns());
 		if (resource_name)
-			json_decref(ask("setresource", json_pack("{s:s, s:s}",
+			json_decref(ask("setresource", utf8_pack("{s:s, s:s}",
 				"resource", resource_name, "value", resource.up ? "up" : "down")));
 		usleep(PAUSE_US);
 		cluster_read();

@@ -13,7 +13,7 @@ static const unsigned int retry_s[] = { 10, 30, 60, 300, 900, 1800, 3600 };
 
 json_t *alert_book_new(const char *cluster_id)
 {
-	return json_pack("{s:i, s:s, s:i, s:i, s:{}, s:{}, s:{}, s:[]}", "version", VERSION,
+	return utf8_pack("{s:i, s:s, s:i, s:i, s:{}, s:{}, s:{}, s:[]}", "version", VERSION,
 			 "cluster", cluster_id, "epoch", 0, "serial", 0, "takeovers", "told",
 			 "history", "outbox");
 }
@@ -86,7 +86,7 @@ time_t alert_history_age(const json_t *book, const char *key, time_t now)
 void alert_history_add(json_t *book, const char *key, time_t now)
 {
 	if (!times_of(book, key))
-		json_object_set_new(json_object_get(book, "history"), key, json_array());
+		utf8_object_set_new(json_object_get(book, "history"), key, json_array());
 	json_array_append_new(times_of(book, key), json_integer(now));
 }
 
@@ -110,7 +110,7 @@ void alert_history_prune(json_t *book, time_t now)
 unsigned int alert_outbox_add(json_t *book, const json_t *settings, json_t *message, json_t *to)
 {
 	json_t *outbox = json_object_get(book, "outbox");
-	json_auto_t *entry = json_pack("{s:O, s:O}", "message", message, "to", to);
+	json_auto_t *entry = utf8_pack("{s:O, s:O}", "message", message, "to", to);
 	unsigned int dropped = 0;
 
 	if (json_array_size(to))
@@ -152,7 +152,7 @@ unsigned int alert_outbox_settle(json_t *book, const char *id, const char *chann
 		if (!base_json_is(json_object_get(entry, "message"), "id", id))
 			continue;
 		if (error && !alert_outbox_is_last(tries)) {
-			json_object_set_new(entry, channel, json_pack(
+			utf8_object_set_new(entry, channel, utf8_pack(
 				"{s:I, s:I, s:s}", "tries", (json_int_t)tries + 1,
 				"next", (json_int_t)now + retry_s[tries], "error", error));
 			return retry_s[tries];

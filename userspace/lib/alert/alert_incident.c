@@ -62,8 +62,8 @@ static void mark_told(json_t *book, const json_t *incident)
 
 	json_array_foreach(outages_of(incident), at, outage)
 		if (!base_json_int(outage, "up_us") && !*base_json_text(outage, "instance"))
-			json_object_set_new(awaited, base_json_text(outage, "name"), json_true());
-	json_object_set_new(json_object_get(book, "incidents"), id_of(incident), awaited);
+			utf8_object_set_new(awaited, base_json_text(outage, "name"), json_true());
+	utf8_object_set_new(json_object_get(book, "incidents"), id_of(incident), awaited);
 }
 
 /* Of a new book, or one that a sender of an earlier release has had. */
@@ -114,7 +114,7 @@ void alert_incidents_note(json_t *book, const json_t *news, const struct alert_l
 		if (base_json_flag(item, "drill"))
 			continue;
 		json_array_foreach(outages_of(item), k, outage)
-			json_object_set_new(keys, flap_key(outage, key), json_true());
+			utf8_object_set_new(keys, flap_key(outage, key), json_true());
 	}
 	json_object_foreach(keys, name, item)
 		alert_history_add(book, name, look->now);
@@ -143,7 +143,7 @@ static void takeover_add(const struct gather *gather, const json_t *incident, co
 	/* A primary depends on its replica, and only the reason says that this has failed. */
 	const char *why = base_json_is(outage, "cause", "dependency") ? "reason" : "why";
 
-	json_object_set_new(gather->takeovers, name, json_pack(
+	utf8_object_set_new(gather->takeovers, name, utf8_pack(
 		"{s:s, s:s, s:s, s:s, s:s, s:I, s:b, s:s}", "package", name,
 		"from", base_json_text(outage, "from"), "to", base_json_text(outage, "to"),
 		"cause", base_json_text(outage, "cause"), "why", base_json_text(outage, why),
@@ -167,7 +167,7 @@ static void incident_add(const struct gather *gather, json_t *incident)
 
 		urgent |= told < ALERT_FLAPS || age >= ALERT_FLAP_PAUSE_S;
 		if (told + 1 < ALERT_FLAPS)
-			json_object_set(gather->up_us, base_json_text(outage, "name"),
+			utf8_object_set(gather->up_us, base_json_text(outage, "name"),
 					json_object_get(outage, "up_us"));
 		if (is_takeover(outage))
 			takeover_add(gather, incident, outage);
@@ -189,7 +189,7 @@ static void find_late(const struct gather *gather, const json_t *incident, json_
 			continue;
 		if (is_takeover(outage)) {
 			takeover_add(gather, incident, outage);
-			json_object_set_new(gather->search->urgent, name, json_true());
+			utf8_object_set_new(gather->search->urgent, name, json_true());
 		} else if (has_ended(incident)) {
 			json_object_del(awaited, name);
 		}
@@ -266,7 +266,7 @@ json_t *alert_incidents_down(const json_t *incidents)
 			continue;
 		json_array_foreach(outages_of(incident), k, outage)
 			if (!base_json_int(outage, "up_us"))
-				json_object_set_new(down, base_json_text(outage, "name"),
+				utf8_object_set_new(down, base_json_text(outage, "name"),
 						    json_true());
 	}
 	return down;

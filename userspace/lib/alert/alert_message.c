@@ -56,7 +56,7 @@ static json_t *story_lines(const struct alert_teller *teller, const json_t *item
 	if (!story || base_json_is(story, "kind", "none") || (to && !base_json_is(story, "to", to)))
 		return NULL;
 	lines = json_array();
-	json_array_append_new(lines, json_string(base_json_text(story, "headline")));
+	json_array_append_new(lines, utf8_string(base_json_text(story, "headline")));
 	json_array_extend(lines, json_object_get(story, "errors"));
 	json_array_extend(lines, json_object_get(story, "answer"));
 	json_array_extend(lines, observations);
@@ -236,7 +236,7 @@ static json_t *text_of(const json_t *message)
 	json_t *result;
 
 	if (!out)
-		return json_string("");
+		return utf8_string("");
 	if (base_json_flag(message, "test"))
 		fputs("This is a test by cmalert --test. Nothing has happened.\n\n", out);
 	if (base_json_flag(message, "drill"))
@@ -257,7 +257,7 @@ static json_t *text_of(const json_t *message)
 	     base_json_text(message, "node"), base_json_text(message, "cluster"),
 	     base_json_text(message, "time"));
 	fclose(out);
-	result = json_string(text);
+	result = utf8_string(text);
 	free(text);
 	return result;
 }
@@ -318,7 +318,7 @@ static json_t *subject_of(const json_t *message)
 	if (count > 1)
 		base_str_print(more, sizeof(more), " (and %lld more)", count - 1);
 	/* The headline of an incident has the word too, but the message may have more. */
-	return json_sprintf("[%s] %s%s%s", base_json_text(message, "cluster"),
+	return utf8_sprintf("[%s] %s%s%s", base_json_text(message, "cluster"),
 			    base_json_flag(message, "drill") ? DRILL : "",
 			    text + (strncmp(text, DRILL, strlen(DRILL)) ? 0 : strlen(DRILL)), more);
 }
@@ -381,12 +381,12 @@ json_t *alert_message(const json_t *settings, const json_t *news,
 
 	base_random(random, sizeof(random));
 	base_hex_write(id, random, sizeof(random));
-	message = json_pack("{s:s, s:s, s:s, s:s, s:s, s:b}", "id", id,
+	message = utf8_pack("{s:s, s:s, s:s, s:s, s:s, s:b}", "id", id,
 			    "cluster", base_json_text(settings, "cluster"), "node", sender,
 			    "time", utc_text(now, when),
 			    "severity", problem_severity_name(severity_of(news)), "test", !news);
 	for (const char *const *list = alert_lists; *list; list++)
-		json_object_set_new(message, *list,
+		utf8_object_set_new(message, *list,
 				    items_of(news, *list, strcmp(*list, "resolved") ? teller : NULL,
 					     &more));
 	json_object_set_new(message, "incidents", incidents_of(news, &more));

@@ -29,7 +29,7 @@ void alert_search_add(const struct alert_search *search, const char *list, json_
 {
 	json_array_append_new(json_object_get(search->news, list), item);
 	if (key)
-		json_object_set_new(search->urgent, key, json_true());
+		utf8_object_set_new(search->urgent, key, json_true());
 }
 
 static bool is_under_way(const struct alert_search *search)
@@ -71,7 +71,7 @@ static json_t *find_new(const struct alert_search *search)
 		if ((problem_severity(problem) < PROBLEM_WARNING && !is_told_once(problem)) ||
 		    json_object_get(present, alert_key(problem, key)))
 			continue;
-		json_object_set_new(present, key, json_true());
+		utf8_object_set_new(present, key, json_true());
 		if (at >= PROBLEMS_MAX || json_object_get(told, key))
 			continue;
 		count = alert_history_count(search->book, key, search->look->now);
@@ -181,7 +181,7 @@ static void find_resolved(const struct alert_search *search, const json_t *prese
 
 		if (json_object_get(present, key) || !is_judged(search, problem))
 			continue;
-		json_object_set_new(absent, key, json_integer(since));
+		utf8_object_set_new(absent, key, json_integer(since));
 		if (alert_age(since, now) < patience_s(search, problem))
 			continue;
 		if (is_told_once(problem)) {
@@ -204,7 +204,7 @@ static void find_still_down(const struct alert_search *search)
 
 	json_object_foreach(down, name, value)
 		if (reports_is_member(search->look->status) && is_down(search, name, ""))
-			alert_search_add(search, "still_down", json_string(name), NULL);
+			alert_search_add(search, "still_down", utf8_string(name), NULL);
 }
 
 /* ---- when ---- */
@@ -242,7 +242,7 @@ static bool is_due(const struct alert_search *search)
 json_t *alert_news(struct alert_watch *watch, json_t *book, const struct alert_look *look)
 {
 	json_auto_t *problems = problem_list(look->status, look->reports);
-	json_auto_t *news = json_pack("{s:[], s:[], s:[], s:[], s:[]}", "incidents", "takeovers",
+	json_auto_t *news = utf8_pack("{s:[], s:[], s:[], s:[], s:[]}", "incidents", "takeovers",
 				      "problems", "resolved", "still_down");
 	json_auto_t *urgent = json_object(), *present = NULL;
 	const struct alert_search search = { watch, book, look, problems, news, urgent };

@@ -17,7 +17,7 @@ bool alert_places_are_own(const json_t *book)
 void alert_places_note(json_t *book, const json_t *status)
 {
 	json_t *before = json_object_get(book, "places"), *package;
-	json_t *places = json_pack("{s:{}}", OWN);
+	json_t *places = utf8_pack("{s:{}}", OWN);
 	size_t at;
 
 	json_array_foreach(json_object_get(status, "packages"), at, package) {
@@ -25,10 +25,10 @@ void alert_places_note(json_t *book, const json_t *status)
 		const char *node = base_json_text(package, "node");
 
 		if (*node && base_json_is(package, "state", "running"))
-			json_object_set_new(places, name, json_pack(
+			utf8_object_set_new(places, name, utf8_pack(
 				"{s:s, s:I}", "node", node, "run", base_json_int(package, "run")));
 		else if (json_object_get(before, name))
-			json_object_set(places, name, json_object_get(before, name));
+			utf8_object_set(places, name, json_object_get(before, name));
 	}
 	json_object_set_new(book, "places", places);
 }

@@ -10,7 +10,7 @@
 static void add_once(json_t *list, const char *address)
 {
 	if (!base_json_has(list, address))
-		json_array_append_new(list, json_string(address));
+		json_array_append_new(list, utf8_string(address));
 }
 
 /* "Jane Doe <jane@example.org>" names one address: if a part has <>, the rest is a name. */
@@ -32,7 +32,7 @@ static void add_addresses(json_t *list, json_t *invalid, const char *where, cons
 			if (alert_is_address(word))
 				add_once(list, word);
 			else
-				json_array_append_new(invalid, json_sprintf(
+				json_array_append_new(invalid, utf8_sprintf(
 					"%s: \"%.80s\" is no mail address, and gets no alerts",
 					where, word));
 		}
@@ -68,10 +68,10 @@ json_t *alert_settings(const struct conf *conf)
 		json_auto_t *list = package_addresses(conf, &conf->package[i], invalid);
 
 		if (json_array_size(list))
-			json_object_set(packages, conf->package[i].name, list);
+			utf8_object_set(packages, conf->package[i].name, list);
 	}
 	base_str_print(id, sizeof(id), "%016llx", (unsigned long long)conf->cluster.id);
-	return json_pack("{s:s, s:s, s:s, s:o, s:o, s:o}", "cluster", conf->cluster.name, "id", id,
+	return utf8_pack("{s:s, s:s, s:s, s:o, s:o, s:o}", "cluster", conf->cluster.name, "id", id,
 			 "command", conf_text(conf, conf->cluster.alert_command), "mail", mail,
 			 "packages", packages, "invalid", invalid);
 }

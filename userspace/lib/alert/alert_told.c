@@ -19,13 +19,13 @@ static json_t *brief(const json_t *problem, const json_t *status)
 	/* The cause is dropped as a whole, with the colon before it. */
 	if (length > TOLD_TEXT_MAX && why && why + 2 < length)
 		length -= why + 2;
-	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:o, s:b, s:b}",
+	return utf8_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:o, s:b, s:b}",
 			 "id", base_json_text(problem, "id"),
 			 "severity", base_json_text(problem, "severity"),
 			 "kind", base_json_text(problem, "kind"),
 			 "object", base_json_text(problem, "object"),
 			 "part", base_json_text(problem, "part"), "node", node,
-			 "text", json_stringn(text, length),
+			 "text", utf8_stringn(text, length),
 			 "flapping", base_json_flag(problem, "flapping"), "witness", witness);
 }
 
@@ -40,7 +40,7 @@ void alert_book_note(json_t *book, const json_t *news, const struct alert_look *
 	alert_history_add(book, ALERT_ALL, look->now);
 	alert_incidents_note(book, news, look);
 	json_array_foreach(json_object_get(news, "problems"), at, item) {
-		json_object_set_new(told, alert_key(item, key), brief(item, look->status));
+		utf8_object_set_new(told, alert_key(item, key), brief(item, look->status));
 		alert_history_add(book, key, look->now);
 	}
 	json_array_foreach(json_object_get(news, "resolved"), at, item)
@@ -54,6 +54,6 @@ json_t *alert_book_down(const json_t *book)
 
 	json_object_foreach(json_object_get(book, "told"), key, problem)
 		if (problem_has(problem, PROBLEM_OUTAGE))
-			json_object_set_new(down, base_json_text(problem, "object"), json_true());
+			utf8_object_set_new(down, base_json_text(problem, "object"), json_true());
 	return down;
 }

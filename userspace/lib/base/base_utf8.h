@@ -3,6 +3,7 @@
 #ifndef TOCSIN_BASE_UTF8_H
 #define TOCSIN_BASE_UTF8_H
 
+#include <stdbool.h>
 #include <string.h>
 
 /* Bytes of a character that begins with @first; 0: none does. */
@@ -29,6 +30,17 @@ static inline size_t base_utf8_size(const char *text, size_t length)
 		if ((at[i] & 0xc0) != 0x80)
 			return 0;
 	return size;
+}
+
+/* Is it UTF-8 without NUL?  Check a text that must arrive unchanged, such as a command. */
+static inline bool base_utf8_valid(const char *text, size_t length)
+{
+	for (size_t at = 0, size; at < length; at += size) {
+		size = base_utf8_size(text + at, length - at);
+		if (!size)
+			return false;
+	}
+	return true;
 }
 
 /* Return: @length, less the bytes of a last character that was cut. */

@@ -7,16 +7,6 @@
 
 #define REPLACEMENT	"\xef\xbf\xbd"
 
-bool jsontext_valid(const char *text, size_t length)
-{
-	for (size_t at = 0, size; at < length; at += size) {
-		size = base_utf8_size(text + at, length - at);
-		if (!size)
-			return false;
-	}
-	return true;
-}
-
 static json_t *repaired(const unsigned char *text, size_t length)
 {
 	char *copy = malloc(length * strlen(REPLACEMENT)), *out = copy;
@@ -40,49 +30,61 @@ static json_t *repaired(const unsigned char *text, size_t length)
 	return string;
 }
 
-json_t *jsontext_stringn(const char *text, size_t length)
+json_t *utf8_stringn(const char *text, size_t length)
 {
-	if (!text || jsontext_valid(text, length))
+	if (!text || base_utf8_valid(text, length))
 		return json_stringn_nocheck(text, length);
 	return repaired((const unsigned char *)text, length);
 }
 
-json_t *jsontext_string(const char *text)
+json_t *utf8_string(const char *text)
 {
-	return text ? jsontext_stringn(text, strlen(text)) : NULL;
+	return text ? utf8_stringn(text, strlen(text)) : NULL;
 }
 
-json_t *jsontext_print(const char *format, ...)
+json_t *utf8_vsprintf(const char *format, va_list args)
 {
 	json_t *string;
-	va_list args;
-	char *text;
-	int length;
+	char *bytes;
+	int length = vasprintf(&bytes, format, args);
 
-	va_start(args, format);
-	length = vasprintf(&text, format, args);
-	va_end(args);
 	if (length < 0)
 		return NULL;
-	string = jsontext_stringn(text, (size_t)length);
-	free(text);
+	string = utf8_stringn(bytes, (size_t)length);
+	free(bytes);
 	return string;
 }
 
-int jsontext_set_new(json_t *object, const char *key, json_t *value)
+json_t *utf8_sprintf(const char *format, ...)
+{
+	json_t *string;
+	va_list args;
+
+	va_start(args, format);
+	string = utf8_vsprintf(format, args);
+	va_end(args);
+	return string;
+}
+
+int utf8_object_set(json_t *object, const char *key, json_t *value)
+{
+	return utf8_object_set_new(object, key, json_incref(value));
+}
+
+int utf8_object_set_new(json_t *object, const char *key, json_t *value)
 {
 	json_auto_t *name = NULL;
 
-	if (key && !jsontext_valid(key, strlen(key))) {
-		name = jsontext_string(key);
+	if (key && !base_utf8_valid(key, strlen(key))) {
+		name = utf8_string(key);
 		key = json_string_value(name);
 	}
 	return json_object_set_new_nocheck(object, key, value);
 }
 
-json_t *jsontext_load(const char *text, size_t length, size_t flags)
+json_t *utf8_loadb(const char *text, size_t length, size_t flags)
 {
-	json_auto_t *whole = jsontext_stringn(text, length);
+	json_auto_t *whole = utf8_stringn(text, length);
 
 	return json_loadb(json_string_value(whole), json_string_length(whole), flags, NULL);
 }

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * jansson, with strings made from any bytes.  Include this header instead of <jansson.h>.
+ * Where bytes become the text of JSON.
  *
- * jansson refuses text that is not UTF-8, and json_pack() then drops the whole object.  Texts
- * of files, scripts, logs and devices can be anything, and a buffer may cut a character.  So
- * the constructors are replaced here, for all callers: they repair the text first.
+ * Values, file names and the output of programs are bytes, and a buffer may cut a character.
+ * jansson refuses such a string, and with it the whole object.  Each function here is jansson's
+ * function with "json" for "utf8", but first replaces invalid bytes and NUL by U+FFFD.
+ * Bytes that must arrive unchanged travel in hex, as with ipc_bytes().
  */
 #ifndef TOCSIN_JSONTEXT_H
 #define TOCSIN_JSONTEXT_H
@@ -12,31 +13,17 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-/* Is it UTF-8 without NUL?  Check a text that must arrive unchanged, such as a command. */
-bool jsontext_valid(const char *text, size_t length);
+json_t *utf8_string(const char *bytes);
+json_t *utf8_stringn(const char *bytes, size_t length);
+json_t *utf8_sprintf(const char *format, ...) __attribute__((format(printf, 1, 2)));
+json_t *utf8_vsprintf(const char *format, va_list args) __attribute__((format(printf, 1, 0)));
 
-/**
- * jsontext_stringn - a JSON string of any bytes
- * A byte that is not part of a UTF-8 character is read as ISO 8859-1.  NUL, which jansson's
- * parser refuses, and the bytes 0x80 to 0x9f become U+FFFD.
- * Return: NULL only for a NULL @text, or without memory.
- */
-json_t *jsontext_stringn(const char *text, size_t length);
-json_t *jsontext_string(const char *text);
-json_t *jsontext_print(const char *format, ...) __attribute__((format(printf, 1, 2)));
-int jsontext_set_new(json_t *object, const char *key, json_t *value);
+/* Takes up to 64 arguments, and no lengths: for "s#" or "s%", give utf8_stringn() as "o". */
+json_t *utf8_pack(const char *format, ...);
 
-/* json_pack(); of its formats all but s#, +# and +%. */
-json_t *jsontext_pack(const char *format, ...);
+int utf8_object_set(json_t *object, const char *key, json_t *value);
+int utf8_object_set_new(json_t *object, const char *key, json_t *value);
 
-/* json_loadb() for the output of a program that does not check its texts. */
-json_t *jsontext_load(const char *text, size_t length, size_t flags);
-
-#define json_string			jsontext_string
-#define json_stringn			jsontext_stringn
-#define json_sprintf			jsontext_print
-#define json_pack			jsontext_pack
-#define json_object_set_new		jsontext_set_new
-#define json_object_set(object, key, value) jsontext_set_new(object, key, json_incref(value))
+json_t *utf8_loadb(const char *bytes, size_t length, size_t flags);
 
 #endif

@@ -39,15 +39,15 @@ static json_t *optional(struct packer *packer, json_t *value)
 static json_t *pack_string(struct packer *packer)
 {
 	const char *text = va_arg(packer->args, const char *);
-	json_t *string = take(packer, '%') ? jsontext_stringn(text, va_arg(packer->args, size_t)) :
-			 jsontext_string(text);
+	json_t *string = take(packer, '%') ? utf8_stringn(text, va_arg(packer->args, size_t)) :
+			 utf8_string(text);
 
 	while (take(packer, '+')) {
 		json_t *head = string;
 
 		text = va_arg(packer->args, const char *);
 		string = head && text ?
-			 jsontext_print("%s%s", json_string_value(head), text) : NULL;
+			 utf8_sprintf("%s%s", json_string_value(head), text) : NULL;
 		json_decref(head);
 	}
 	return optional(packer, string);
@@ -69,7 +69,7 @@ static json_t *pack_object(struct packer *packer)
 		json_auto_t *key = pack_value(packer);
 		json_t *value = pack_value(packer);
 
-		if (value && jsontext_set_new(object, json_string_value(key), value))
+		if (value && utf8_object_set_new(object, json_string_value(key), value))
 			packer->failed = true;
 	}
 	return required(packer, object);
@@ -115,7 +115,7 @@ static json_t *pack_value(struct packer *packer)
 	return required(packer, NULL);
 }
 
-json_t *jsontext_pack(const char *format, ...)
+json_t *utf8_pack(const char *format, ...)
 {
 	struct packer packer = { .format = format };
 	json_t *value;

@@ -41,7 +41,7 @@ void incident_archive_advance(json_t *record, struct position horizon, size_t ro
 		fold.tallied++;
 	}
 	incident_tallies_bound(tallies, room, &fold);
-	archive = json_pack("{s:s,s:s*,s:o,s:o,s:I}", "view", base_json_text(fold.view, "hash"),
+	archive = utf8_pack("{s:s,s:s*,s:o,s:o,s:I}", "view", base_json_text(fold.view, "hash"),
 			    "key", horizon.facts ? base_json_text(fold.fact, "key") : NULL,
 			    "state", incident_state_save(&fold), "tallies", tallies,
 			    "serial", (json_int_t)serial_until(record, horizon));
@@ -94,7 +94,7 @@ static s64 completeness(const json_t *record)
 /* An archive is taken whole or not at all, so that no incident is counted twice. */
 void incident_merge_archive(json_t *record, const json_t *archive, s64 behind_us)
 {
-	json_auto_t *trial = json_pack("{s:O,s:O}", "views", json_object_get(record, "views"),
+	json_auto_t *trial = utf8_pack("{s:O,s:O}", "views", json_object_get(record, "views"),
 				       "archive", archive);
 	struct position theirs = incident_horizon(trial);
 	json_t *copy;

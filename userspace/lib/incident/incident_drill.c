@@ -88,18 +88,18 @@ static json_t *texts_copy(const json_t *object, const char *member)
 json_t *incident_drill_summary(const json_t *drill, const char *digest)
 {
 	const json_t *passed = json_object_get(drill, "passed");
-	json_t *summary = json_pack("{s:s,s:I}", "result", base_json_text(drill, "result"),
+	json_t *summary = utf8_pack("{s:s,s:I}", "result", base_json_text(drill, "result"),
 				    "time_us", base_json_int(drill, "time_us"));
 
 	if (passed)
-		json_object_update_new(summary, json_pack(
+		json_object_update_new(summary, utf8_pack(
 			"{s:I,s:b,s:b,s:b,s:I}", "passed_us", base_json_int(passed, "time_us"),
 			"changed", !base_json_is(passed, "digest", digest),
 			"client", base_json_flag(passed, "client"),
 			"reset", base_json_flag(passed, "reset"),
 			"skipped", base_json_int(passed, "skipped")));
 	if (json_is_string(json_object_get(passed, "checked")))
-		json_object_update_new(summary, json_pack(
+		json_object_update_new(summary, utf8_pack(
 			"{s:s,s:o,s:o}", "checked", base_json_text(passed, "checked"),
 			"warnings", texts_copy(passed, "warnings"),
 			"skipped_steps", texts_copy(passed, "skipped_steps")));

@@ -7,7 +7,7 @@
 json_t *incident_part(json_t *object, const char *name)
 {
 	if (!json_is_object(json_object_get(object, name)))
-		json_object_set_new(object, name, json_object());
+		utf8_object_set_new(object, name, json_object());
 	return json_object_get(object, name);
 }
 
@@ -18,7 +18,7 @@ json_t *incident_members(const json_t *view)
 	for (const char *at = base_json_text(view, "members"); *at; at += *at == ',') {
 		size_t length = strcspn(at, ",");
 
-		json_array_append_new(names, json_stringn(at, length));
+		json_array_append_new(names, utf8_stringn(at, length));
 		at += length;
 	}
 	return names;
@@ -264,7 +264,7 @@ void incident_merge_drills(json_t *record, json_t *drills)
 		if (incident_int(drill, "serial") <=
 		    incident_int(json_object_get(known, package), "serial"))
 			continue;
-		json_object_set_new(known, package, json_deep_copy(drill));
+		utf8_object_set_new(known, package, json_deep_copy(drill));
 		incident_int_set(record, "serial", incident_serial(record) + 1);
 	}
 }

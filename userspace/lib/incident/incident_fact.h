@@ -36,7 +36,7 @@ static inline s64 incident_int(const json_t *object, const char *name)
 
 static inline void incident_int_set(json_t *object, const char *name, s64 number)
 {
-	json_object_set_new(object, name, json_integer(number));
+	utf8_object_set_new(object, name, json_integer(number));
 }
 
 static inline const char *fact_text(const json_t *fact, const char *name)

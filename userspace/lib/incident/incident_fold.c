@@ -102,7 +102,7 @@ void incident_node_add(struct incident *incident, const char *node)
 		return;
 	while (at && strcmp(json_string_value(json_array_get(incident->nodes, at - 1)), node) > 0)
 		at--;
-	json_array_insert_new(incident->nodes, at, json_string(node));
+	json_array_insert_new(incident->nodes, at, utf8_string(node));
 }
 
 void incident_gap_add(struct fold *fold, s64 begin_us, s64 end_us)

@@ -64,7 +64,7 @@ static json_t *outage_json(const struct outage *outage)
 			      PKG_WHY_NODE_LOST;
 	json_auto_t *reason = incident_outage_reason(outage);
 
-	return json_pack(
+	return utf8_pack(
 		"{s:s,s:s?,s:s?,s:s?,s:s,s:O,s:s,s:s,s:o,s:o,s:o,s:I,s:o,s:o*}",
 		"name", outage->unit->name,
 		"instance", *outage->unit->instance ? outage->unit->instance : NULL,
@@ -103,7 +103,7 @@ static json_t *incident_json(const struct incident *incident, const char *packag
 	for (const struct outage *outage = incident->outages; outage; outage = outage->next)
 		if (is_of(outage, package))
 			json_array_append_new(packages, outage_json(outage));
-	return json_pack("{s:s,s:s,s:b,s:o*,s:o,s:O,s:o,s:o,s:o}", "id", id_of(incident, id),
+	return utf8_pack("{s:s,s:s,s:b,s:o*,s:o,s:O,s:o,s:o,s:o}", "id", id_of(incident, id),
 			 "cause", cause_names[incident->cause],
 			 "planned", incident_planned(incident),
 			 "drill", incident->drill ? json_true() : NULL,
@@ -158,7 +158,7 @@ static json_t *died_json(const struct fold *fold)
 	for (const struct witness *node = fold->witnesses; node; node = node->next)
 		if (fact_is(node->gone, "died"))
 			name = node->name;
-	return json_string(name);
+	return utf8_string(name);
 }
 
 /* ---- the list ---- */
@@ -200,7 +200,7 @@ void incident_downtime_add(json_t *sum, const struct outage *outage,
 static json_t *sum_of(json_t *sums, const char *name)
 {
 	if (!json_object_get(sums, name))
-		json_object_set_new(sums, name, json_pack(
+		utf8_object_set_new(sums, name, utf8_pack(
 			"{s:s,s:i,s:i,s:i,s:i,s:i}", "package", name, "planned_us", 0,
 			"unplanned_us", 0, "error_us", 0, "incidents", 0, "unknown", 0));
 	return json_object_get(sums, name);
@@ -217,7 +217,7 @@ static void downtimes_add(json_t *sums, const struct incident *incident,
 		if (!is_of(outage, query->package))
 			continue;
 		add(sum_of(sums, name), "incidents", !json_object_get(seen, name));
-		json_object_set_new(seen, name, json_true());
+		utf8_object_set_new(seen, name, json_true());
 		if (outage->counts.era)
 			incident_downtime_add(sum_of(sums, name), outage, query);
 	}
@@ -257,7 +257,7 @@ static json_t *gap_json(const struct fold *fold, s64 since_us, s64 until_us)
 {
 	if (!fold->gap_end_us || fold->gap_end_us < since_us || fold->gap_begin_us > until_us)
 		return NULL;
-	return json_pack("{s:I,s:I}", "begin_us", (json_int_t)fold->gap_begin_us,
+	return utf8_pack("{s:I,s:I}", "begin_us", (json_int_t)fold->gap_begin_us,
 			 "end_us", (json_int_t)fold->gap_end_us);
 }
 
@@ -282,7 +282,7 @@ json_t *incident_list(const json_t *record, const struct incident_query *query)
 	folded = folded_add(sums, &fold, query);
 	gap = gap_json(&fold, since_us, until_us);
 	incident_fold_free(&fold);
-	return json_pack("{s:I,s:I,s:o,s:o,s:[],s:o*,s:o*,s:o*}", "since_us", (json_int_t)since_us,
+	return utf8_pack("{s:I,s:I,s:o,s:o,s:[],s:o*,s:o*,s:o*}", "since_us", (json_int_t)since_us,
 			 "until_us", (json_int_t)until_us, "incidents", incidents,
 			 "downtime", by_name(sums), "missing", "died", died,
 			 "folded", folded, "gap", gap);
@@ -307,7 +307,7 @@ json_t *incident_left_down(const json_t *record)
 	incident_fold(&fold, record);
 	for (const struct unit *unit = fold.units; unit; unit = unit->next)
 		if (unit->open && !*unit->instance && is_left_down(unit->open))
-			json_object_set_new(packages, unit->name, json_pack(
+			utf8_object_set_new(packages, unit->name, utf8_pack(
 				"{s:I,s:o}", "run", (json_int_t)fact_number(unit->last, "run"),
 				"why", incident_outage_reason(unit->open)));
 	incident_fold_free(&fold);
@@ -327,7 +327,7 @@ static json_t *steps_json(const struct steps *steps)
 
 static json_t *case_json(const struct incident *incident, const struct outage *outage)
 {
-	json_t *found = json_pack("{s:o,s:b,s:o}", "incident", incident_json(incident, NULL),
+	json_t *found = utf8_pack("{s:o,s:b,s:o}", "incident", incident_json(incident, NULL),
 				  "elsewhere", incident->elsewhere, "length_us",
 				  length_json(incident->away, incident->end, incident->vague));
 	json_t *package = outage ? outage_json(outage) : NULL;
@@ -336,7 +336,7 @@ static json_t *case_json(const struct incident *incident, const struct outage *o
 	json_object_set_new(found, "exclusion", json_deep_copy(incident->exclusion));
 	if (!outage)
 		return found;
-	json_object_update_new(package, json_pack(
+	json_object_update_new(package, utf8_pack(
 		"{s:o,s:s*,s:s*,s:b}", "steps", steps_json(&outage->steps), "lost", outage->lost,
 		"lost_target", outage->lost_target,
 		"latest", steps_last(&outage->steps) == outage->unit->last));
@@ -360,7 +360,7 @@ static json_t *start_json(const struct fold *fold, const struct incident_query *
 			best = u;
 	if (!best)
 		return json_object();
-	return json_pack("{s:{s:s,s:s,s:s?,s:o}}", "package", "name", best->name,
+	return utf8_pack("{s:{s:s,s:s,s:s?,s:o}}", "package", "name", best->name,
 			 "kind", unit_runs(best) ? "start" :
 			 fact_node(best->last, "owner") ? "under_way" : "halt",
 			 "to", fact_node(best->last, "owner"), "steps", steps_json(&best->start));

@@ -84,7 +84,7 @@ void incident_node_excluded(struct fold *fold)
 
 	if (json_object_get(fold->excluded, base_json_text(fact, "key")))
 		return;
-	json_object_set_new(fold->excluded, base_json_text(fact, "key"), json_true());
+	utf8_object_set_new(fold->excluded, base_json_text(fact, "key"), json_true());
 	down = moment_first(down, node->frozen);
 	if (fact_has(fact, "clean", "0") && !fact_has(fact, "asked", "1")) {
 		loss = loss ?: incident_open(fold, CAUSE_NODE_LOST, down);

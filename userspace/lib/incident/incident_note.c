@@ -28,7 +28,7 @@ static s64 elapsed_us(const json_t *last, const json_t *event, bool same_boot)
 /* Events before the first view that is known belong to one without a hash. */
 static json_t *view_of(const struct reading *r)
 {
-	json_auto_t *head = json_pack("{s:s}", "hash", base_json_text(r->reader, "view"));
+	json_auto_t *head = utf8_pack("{s:s}", "hash", base_json_text(r->reader, "view"));
 
 	return incident_view_add(r->record, head, false);
 }
@@ -37,7 +37,7 @@ static json_t *view_of(const struct reading *r)
 static void fact_add(const struct reading *r, const char *what, json_t *key, const json_t *cause)
 {
 	const json_t *e = r->event;
-	json_t *fact = json_pack(
+	json_t *fact = utf8_pack(
 		"{s:o,s:s,s:s,s:s,s:I,s:I,s:I,s:o}", "key", key, "what", what,
 		"node", base_json_text(e, "node"), "boot", base_json_text(e, "boot"),
 		"t_ns", base_json_int(e, "t_ns"), "time_us", base_json_int(e, "time_us"),
@@ -52,7 +52,7 @@ static void fact_add(const struct reading *r, const char *what, json_t *key, con
 
 static void own_add(const struct reading *r, const char *what)
 {
-	fact_add(r, what, json_sprintf("%s %s %lld", what, base_json_text(r->event, "node"),
+	fact_add(r, what, utf8_sprintf("%s %s %lld", what, base_json_text(r->event, "node"),
 				       base_json_int(r->event, "t_ns")), NULL);
 }
 
@@ -118,7 +118,7 @@ static void on_mark(const struct reading *r)
 
 static void on_view(const struct reading *r)
 {
-	json_auto_t *head = json_pack(
+	json_auto_t *head = utf8_pack(
 		"{s:s,s:I,s:s,s:I,s:s,s:I}", "hash", fact_text(r->event, "hash"),
 		"epoch", (json_int_t)fact_number(r->event, "epoch"),
 		"members", fact_text(r->event, "members"),
@@ -136,12 +136,12 @@ static void on_view(const struct reading *r)
 		json_object_set_new(head, "continued", json_true());
 	incident_view_add(r->record, head, true);
 	json_object_del(r->reader, "unmarked");
-	json_object_update_new(r->reader, json_pack(
+	json_object_update_new(r->reader, utf8_pack(
 		"{s:s,s:I,s:b,s:b,s:I,s:{}}", "view", fact_text(r->event, "hash"),
 		"view_us", (json_int_t)r->at_us, "outside", false, "joined", joins,
 		"joins", (json_int_t)(incident_joins(r->record) + joins), "rounds"));
 	json_array_foreach(members, at, name)
-		json_object_set_new(incident_part(r->reader, "heard"), json_string_value(name),
+		utf8_object_set_new(incident_part(r->reader, "heard"), json_string_value(name),
 				    json_true());
 }
 
@@ -149,18 +149,18 @@ static void on_view(const struct reading *r)
 static void on_origin(const struct reading *r)
 {
 	const char *cluster = fact_text(r->event, "cluster");
-	json_auto_t *head = json_pack(
+	json_auto_t *head = utf8_pack(
 		"{s:s,s:s,s:b,s:I}", "hash", base_json_text(r->reader, "view"), "cluster", cluster,
 		"empty", fact_has(r->event, "empty", "1"),
 		"timeout_us", (json_int_t)(fact_number(r->event, "timeout_ns") / 1000));
 	json_t *view = incident_view_add(r->record, head, false);
 
 	if (view && strcmp(base_json_text_or(r->record, "cluster", cluster), cluster)) {
-		json_object_set_new(r->record, "views", json_pack("[O]", view));
+		json_object_set_new(r->record, "views", utf8_pack("[O]", view));
 		json_object_del(r->record, "drills");
 		json_object_del(r->record, "archive");
 	}
-	json_object_set_new(r->record, "cluster", json_string(cluster));
+	json_object_set_new(r->record, "cluster", utf8_string(cluster));
 }
 
 static void on_peer(const struct reading *r)
@@ -169,7 +169,7 @@ static void on_peer(const struct reading *r)
 	json_t *silent = incident_part(r->reader, "silent");
 	bool heard = fact_is(r->event, "peer-heard");
 
-	json_object_set_new(incident_part(r->reader, "heard"), fact_text(r->event, "peer"),
+	utf8_object_set_new(incident_part(r->reader, "heard"), fact_text(r->event, "peer"),
 			    json_boolean(heard));
 	if (heard)
 		json_object_del(silent, life);
@@ -185,9 +185,9 @@ static void on_excluded(const struct reading *r)
 	json_t *older = incident_part(r->reader, "older");
 
 	if (base_json_flag(r->reader, "joined"))
-		json_object_set_new(older, life, json_true());
+		utf8_object_set_new(older, life, json_true());
 	else if (!json_object_get(older, life))
-		fact_add(r, "excluded", json_sprintf("excluded %s", life),
+		fact_add(r, "excluded", utf8_sprintf("excluded %s", life),
 			 json_object_get(silent, life));
 	json_object_del(silent, life);
 }
@@ -251,7 +251,7 @@ static void on_package(const struct reading *r)
 		return;
 	incident_int_set(units, key, progress);
 	fact_add(r, "package-why",
-		 json_sprintf("%s %lld %lld", key, progress, round_of(r, key, progress < before)),
+		 utf8_sprintf("%s %lld %lld", key, progress, round_of(r, key, progress < before)),
 		 here ? fault_of(r) : NULL);
 	if (here && !fact_has(r->event, "state", "running"))
 		json_object_del(json_object_get(r->reader, "faults"),
@@ -264,7 +264,7 @@ static void on_mode(const struct reading *r)
 
 	base_str_print(key, sizeof(key), "%s %s", incident_unit_key(r->event, unit),
 		       fact_text(r->event, "mode"));
-	fact_add(r, "package-mode", json_sprintf("%s %lld", key, round_of(r, key, true)), NULL);
+	fact_add(r, "package-mode", utf8_sprintf("%s %lld", key, round_of(r, key, true)), NULL);
 }
 
 /* spool.c has the same names. */
@@ -294,7 +294,7 @@ void incident_note(json_t *record, const json_t *event)
 			continue;
 		r.at_us = incident_int(r.reader, "at_us") + elapsed_us(last, event, same_boot);
 		table[i].take(&r);
-		json_object_update_new(r.reader, json_pack(
+		json_object_update_new(r.reader, utf8_pack(
 			"{s:I,s:{s:s,s:s,s:I,s:I}}", "at_us", (json_int_t)r.at_us, "last",
 			"node", base_json_text(event, "node"), "boot", boot,
 			"t_ns", base_json_int(event, "t_ns"),
@@ -315,7 +315,7 @@ void incident_import(json_t *record, const json_t *events)
 
 		/* The first release tells the state, but not why. */
 		if (!reasons && fact_is(event, "package-state"))
-			json_object_set_new(copy, "what", json_string("package-why"));
+			json_object_set_new(copy, "what", utf8_string("package-why"));
 		if (!base_json_is(event, "program", "cmsrvassistd"))
 			incident_note(theirs, copy);
 	}
@@ -329,10 +329,10 @@ void incident_import(json_t *record, const json_t *events)
 void incident_note_end(json_t *record, const json_t *package, const json_t *live, s64 now_us)
 {
 	const char *instance = base_json_text(package, "instance");
-	json_auto_t *event = json_pack(
+	json_auto_t *event = utf8_pack(
 		"{s:I,s:{s:s,s:s,s:o,s:s,s:s,s:s}}", "time_us", (json_int_t)now_us, "fields",
 		"package", base_json_text(package, "name"), "instance", instance,
-		"run", json_sprintf("%lld", base_json_int(live, "run")), "state", "running",
+		"run", utf8_sprintf("%lld", base_json_int(live, "run")), "state", "running",
 		"owner", base_json_text_or(live, "node", instance), "late", "1");
 	struct reading r = { record, incident_part(record, "reader"), event, 0 };
 	s64 us = elapsed_us(json_object_get(r.reader, "last"), event, false);
@@ -340,18 +340,18 @@ void incident_note_end(json_t *record, const json_t *package, const json_t *live
 
 	r.at_us = incident_int(r.reader, "at_us") + (us > 0 ? us : 0);
 	incident_unit_key(event, key);
-	fact_add(&r, live ? "package-why" : "removed", json_sprintf(
+	fact_add(&r, live ? "package-why" : "removed", utf8_sprintf(
 		"%s end %s %lld", key, fact_text(event, "run"), round_of(&r, key, false)), NULL);
 }
 
 void incident_note_drill(json_t *record, const json_t *mark, s64 now_us)
 {
-	json_auto_t *event = json_pack("{s:I,s:O}", "time_us", (json_int_t)now_us, "fields", mark);
+	json_auto_t *event = utf8_pack("{s:I,s:O}", "time_us", (json_int_t)now_us, "fields", mark);
 	struct reading r = { record, incident_part(record, "reader"), event, 0 };
 	s64 us = elapsed_us(json_object_get(r.reader, "last"), event, false);
 
 	r.at_us = incident_int(r.reader, "at_us") + (us > 0 ? us : 0);
-	fact_add(&r, "drill", json_sprintf("drill %s", base_json_text(mark, "id")), NULL);
+	fact_add(&r, "drill", utf8_sprintf("drill %s", base_json_text(mark, "id")), NULL);
 }
 
 bool incident_is_member(const json_t *record)

@@ -40,9 +40,9 @@ static json_t *event_of(const char *text, const char *end)
 		return NULL;
 	fields = json_object();
 	for (unsigned int i = 0; i < line.count; i++)
-		json_object_set_new(fields, line.pair[i].key, json_string(line.pair[i].value));
-	return json_pack("{s:I,s:o,s:s,s:s,s:I,s:o}", "time_us", strtoll(text, NULL, 10),
-			 "boot", json_stringn(boot + 1, (size_t)(rest - boot - 1)),
+		utf8_object_set_new(fields, line.pair[i].key, utf8_string(line.pair[i].value));
+	return utf8_pack("{s:I,s:o,s:s,s:s,s:I,s:o}", "time_us", strtoll(text, NULL, 10),
+			 "boot", utf8_stringn(boot + 1, (size_t)(rest - boot - 1)),
 			 "what", line.what, "node", line.node, "t_ns", (json_int_t)line.t_ns,
 			 "fields", fields);
 }

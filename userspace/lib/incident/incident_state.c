@@ -119,7 +119,7 @@ static json_t *steps_save(const struct references *refs, const struct steps *ste
 static json_t *moment_save(const struct moment *moment)
 {
 	return !moment->era ? NULL :
-	       json_pack("{s:I,s:I,s:I}", "us", (json_int_t)moment->us,
+	       utf8_pack("{s:I,s:I,s:I}", "us", (json_int_t)moment->us,
 			 "time_us", (json_int_t)moment->wall_us, "era", (json_int_t)moment->era);
 }
 
@@ -144,7 +144,7 @@ static json_t *value_save(const struct references *refs, enum type type, const v
 	case NUMBER:
 		return *(const s64 *)member ? json_integer(*(const s64 *)member) : NULL;
 	case TEXT:
-		return json_string(*(const char *const *)member);
+		return utf8_string(*(const char *const *)member);
 	case MOMENT:
 		return moment_save(member);
 	case FACT:
@@ -164,7 +164,7 @@ static json_t *fields_save(const struct references *refs, const struct field *fi
 	json_t *object = json_object();
 
 	for (; field->name; field++)
-		json_object_set_new(object, field->name, value_save(
+		utf8_object_set_new(object, field->name, value_save(
 			refs, field->type, (const char *)from + field->offset));
 	return object;
 }
@@ -176,11 +176,11 @@ static json_t *incident_save(const struct references *refs, const struct inciden
 	for (const struct outage *outage = incident->outages; outage; outage = outage->next) {
 		json_t *item = fields_save(refs, outage_fields, outage);
 
-		json_object_set_new(item, "name", json_string(outage->unit->name));
-		json_object_set_new(item, "instance", json_string(outage->unit->instance));
+		json_object_set_new(item, "name", utf8_string(outage->unit->name));
+		json_object_set_new(item, "instance", utf8_string(outage->unit->instance));
 		json_array_append_new(outages, item);
 	}
-	json_object_update_new(object, json_pack(
+	json_object_update_new(object, utf8_pack(
 		"{s:I,s:i,s:O,s:o}", "id", (json_int_t)incident->id, "cause", incident->cause,
 		"nodes", incident->nodes, "outages", outages));
 	return object;
@@ -219,7 +219,7 @@ json_t *incident_state_save(const struct fold *fold)
 	for (const struct witness *node = fold->witnesses; node; node = node->next)
 		if (node->gone || node->isolation || node->loss || node->halt || node->lost)
 			json_array_append_new(witnesses, fields_save(&refs, witness_fields, node));
-	json_object_update_new(state, json_pack(
+	json_object_update_new(state, utf8_pack(
 		"{s:o,s:o,s:o,s:o*,s:o,s:o}", "incidents", incidents, "units", units,
 		"witnesses", witnesses, "mark", mark, "excluded", exclusions_save(fold),
 		"facts", refs.facts));

@@ -62,7 +62,7 @@ static json_t *tally_for(json_t *own, const struct incident *incident, const cha
 
 	base_str_print(key, sizeof(key), "%s %d %s %s", cause, incident->drill, subject, name);
 	if (!json_object_get(own, key))
-		json_object_set_new(own, key, json_pack(
+		utf8_object_set_new(own, key, utf8_pack(
 			"{s:s,s:s,s:b,s:o*,s:i}", subject, name, "cause", cause,
 			"planned", incident_planned(incident),
 			"drill", incident->drill ? json_true() : NULL, "incidents", 1));
@@ -98,7 +98,7 @@ void incident_tally_add(json_t *tallies, const struct incident *incident)
 			       incident->begin.wall_us, incident->end.wall_us);
 	json_object_foreach(own, key, tally) {
 		if (!json_is_array(json_object_get(tallies, key)))
-			json_object_set_new(tallies, key, json_array());
+			utf8_object_set_new(tallies, key, json_array());
 		insert_in_order(json_object_get(tallies, key), tally);
 	}
 }

@@ -73,7 +73,7 @@ static void retire(json_t *fact, json_t *states, bool is_horizon)
 	}
 	if (is_state) {
 		json_object_set_new(fact, "old", json_true());
-		json_object_set(states, key, fact);
+		utf8_object_set(states, key, fact);
 	} else if (!is_horizon) {
 		json_object_set_new(fact, "drop", json_true());
 	}

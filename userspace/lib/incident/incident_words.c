@@ -77,15 +77,15 @@ json_t *incident_outage_reason(const struct outage *outage)
 	const json_t *fact = incident_deciding(outage);
 
 	if (outage->incident->cause == CAUSE_CLUSTER_DOWN)
-		return json_string("the whole cluster went down");
+		return utf8_string("the whole cluster went down");
 	if (outage->incident->cause == CAUSE_ISOLATION)
-		return json_string("its node had no quorum");
+		return utf8_string("its node had no quorum");
 	if (outage->incident->cause == CAUSE_NODE_LOST && lost)
-		return json_sprintf("node %s was lost", lost);
+		return utf8_sprintf("node %s was lost", lost);
 	if (outage->incident->cause == CAUSE_SERVICE && fact_has(fact, "primary", "1") &&
 	    fact_number(fact, "reason") == PKG_WHY_DEPENDENCY)
-		return json_string("its replica failed");
-	return json_string(incident_reason((int)fact_number(fact, "reason"),
+		return utf8_string("its replica failed");
+	return utf8_string(incident_reason((int)fact_number(fact, "reason"),
 					   fact_text(fact, "text")));
 }
 
@@ -123,21 +123,21 @@ static json_t *package_headline(const struct outage *outage)
 	enum incident_cause cause = outage->incident->cause;
 
 	if (cause == CAUSE_HALT)
-		return json_sprintf("Package %s could not be halted on %s (%s).", name, from, why);
+		return utf8_sprintf("Package %s could not be halted on %s (%s).", name, from, why);
 	if (outage->spoiled && was_to_restart(outage))
-		return json_sprintf("The restart of package %s on %s failed (%s).", name, from,
+		return utf8_sprintf("The restart of package %s on %s failed (%s).", name, from,
 				    why);
 	if (outage->spoiled)
-		return json_sprintf("The move of package %s from %s failed (%s).", name, from, why);
+		return utf8_sprintf("The move of package %s from %s failed (%s).", name, from, why);
 	if (cause == CAUSE_START)
-		return json_sprintf("Package %s could not start on %s (%s).", name, from, why);
+		return utf8_sprintf("Package %s could not start on %s (%s).", name, from, why);
 	if (!incident_planned(outage->incident))
-		return json_sprintf("Package %s %s on %s (%s).", name,
+		return utf8_sprintf("Package %s %s on %s (%s).", name,
 				    cause == CAUSE_UNKNOWN ? "stopped" : "failed", from, why);
 	if (!strcmp(kind, "move") && outage->to)
-		return json_sprintf("Package %s was moved from %s to %s (%s).", name, from,
+		return utf8_sprintf("Package %s was moved from %s to %s (%s).", name, from,
 				    outage->to, why);
-	return json_sprintf("Package %s was %s on %s (%s).", name,
+	return utf8_sprintf("Package %s was %s on %s (%s).", name,
 			    strcmp(kind, "restart") ? "halted" : "restarted", from, why);
 }
 
@@ -149,16 +149,16 @@ static json_t *cause_headline(const struct incident *incident)
 	names_of(incident->nodes, names);
 	switch (incident->cause) {
 	case CAUSE_NODE_LOST:
-		return json_sprintf("Node %s was lost.", names);
+		return utf8_sprintf("Node %s was lost.", names);
 	case CAUSE_NODE_HALT:
-		return json_sprintf("Node %s was asked to halt.", names);
+		return utf8_sprintf("Node %s was asked to halt.", names);
 	case CAUSE_CLUSTER_HALT:
-		return json_string("The cluster was halted.");
+		return utf8_string("The cluster was halted.");
 	case CAUSE_CLUSTER_DOWN:
-		return json_sprintf("The whole cluster went down: %s stopped without being halted.",
+		return utf8_sprintf("The whole cluster went down: %s stopped without being halted.",
 				    names);
 	case CAUSE_ISOLATION:
-		return json_sprintf("%s %s lost the quorum, and waited for it.",
+		return utf8_sprintf("%s %s lost the quorum, and waited for it.",
 				    many ? "Nodes" : "Node", names);
 	default:
 		return package_headline(incident->outages);
@@ -169,6 +169,6 @@ json_t *incident_headline(const struct incident *incident)
 {
 	json_auto_t *text = cause_headline(incident);
 
-	return json_sprintf("%s%s", incident->drill ? "Drill: " : "",
+	return utf8_sprintf("%s%s", incident->drill ? "Drill: " : "",
 			    json_string_value(text) ?: "");
 }

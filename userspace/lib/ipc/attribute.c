@@ -28,7 +28,7 @@ int attribute_write(const char *socket, const struct attribute *a, char why[ATTR
 {
 	const struct ipc_call call = {
 		.op = "setattribute", .timeout_ns = SILENCE_NS,
-		.args = json_pack("{s:s, s:s*, s:s, s:s*, s:s*, s:b}", "scope", a->scope,
+		.args = utf8_pack("{s:s, s:s*, s:s, s:s*, s:s*, s:b}", "scope", a->scope,
 				  "node", a->node, "name", a->name, "value", a->value,
 				  "expected", a->expected, "transient", a->transient),
 	};
@@ -48,7 +48,7 @@ json_t *attribute_read(const char *socket, const char *scope, const json_t *seen
 {
 	const struct ipc_call call = {
 		.op = "attributes", .timeout_ns = seen ? wait_ns ?: 1 : SILENCE_NS,
-		.args = json_pack("{s:s*, s:O*}", "scope", scope,
+		.args = utf8_pack("{s:s*, s:O*}", "scope", scope,
 				  "seen", json_object_get(seen, "digest")),
 	};
 	const char *awaited;

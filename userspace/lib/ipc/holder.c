@@ -77,7 +77,7 @@ int holder_take(const struct holder *holder, const char *what_for,
 
 	for (;;) {
 		/* cmcld takes names of up to 39 characters. */
-		err = ask(holder, "hold", json_pack("{s:s,s:s,s:s%,s:s}", "kind", holder->kind,
+		err = ask(holder, "hold", utf8_pack("{s:s,s:s,s:s%,s:s}", "kind", holder->kind,
 						    "id", holder->id, "name", holder->name,
 						    strnlen(holder->name, 39), "for", what_for),
 			  &reply);
@@ -97,7 +97,7 @@ int holder_take(const struct holder *holder, const char *what_for,
 int holder_release(const struct holder *holder)
 {
 	json_t *reply = NULL;
-	int err = ask(holder, "release", json_pack("{s:s,s:s}", "kind", holder->kind, "id",
+	int err = ask(holder, "release", utf8_pack("{s:s,s:s}", "kind", holder->kind, "id",
 						   holder->id), &reply);
 
 	/* Holds end with the incarnation that had them. */

@@ -103,7 +103,7 @@ static void send_object(struct ipc_conn *conn, const char *name, json_t *value, 
 	char *text = NULL;
 	size_t size = 0;
 
-	object = value ? json_pack("{s:o}", name, value) : NULL;
+	object = value ? utf8_pack("{s:o}", name, value) : NULL;
 	if (object && code)
 		json_object_set_new(object, "code", json_integer(code));
 	if (object && request && conn->dispatch->outgoing)
@@ -131,7 +131,7 @@ static void send_object(struct ipc_conn *conn, const char *name, json_t *value, 
 
 static void send_error(struct ipc_conn *conn, int code, const char *text)
 {
-	send_object(conn, "error", json_string(text ? text : strerror(code)), code);
+	send_object(conn, "error", utf8_string(text ? text : strerror(code)), code);
 }
 
 static const struct ipc_op *find_op(const struct ipc_dispatch *dispatch, const char *name)

@@ -74,7 +74,7 @@ static void tell(struct ipc_jobs *jobs, struct ipc_job *job, bool again, bool *e
 	memcpy(text, job->waits, sizeof(text));
 	pthread_mutex_unlock(&jobs->lock);
 	if (said && text[0] && job->request)
-		ipc_reply_progress(job->request, json_string(text));
+		ipc_reply_progress(job->request, utf8_string(text));
 }
 
 static void look(struct ipc_jobs *jobs, bool again)

@@ -66,7 +66,7 @@ static void refusal_log(struct ipc_server *server, const struct ipc_peer *peer,
 void ipc_place_refuse(struct ipc_server *server, int fd, const struct ipc_peer *peer,
 		      const char *why)
 {
-	json_t *reply = json_pack("{s:s,s:i}", "error", why, "code", EBUSY);
+	json_t *reply = utf8_pack("{s:s,s:i}", "error", why, "code", EBUSY);
 	char *text = reply ? json_dumps(reply, JSON_COMPACT) : NULL;
 	u32 length = text ? htonl((u32)strlen(text)) : 0;
 

@@ -49,7 +49,7 @@ static int send_request(const struct ipc_stream *stream, const struct ipc_call *
 	u32 length;
 	int err;
 
-	request = json_pack("{s:s,s:b}", "op", call->op, "pieces", 1);
+	request = utf8_pack("{s:s,s:b}", "op", call->op, "pieces", 1);
 	if (!request)
 		return -ENOMEM;
 	if ((call->args && json_object_set(request, "args", call->args) < 0) ||

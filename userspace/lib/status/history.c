@@ -13,7 +13,7 @@ void history_redact(json_t *origin)
 		size_t shown = conf_redact_change(text);
 
 		if (text[shown])
-			json_array_set_new(lines, at, json_sprintf("%.*s" CONF_HIDDEN_TEXT,
+			json_array_set_new(lines, at, utf8_sprintf("%.*s" CONF_HIDDEN_TEXT,
 					   (int)shown, text) ?: json_null());
 	}
 }

@@ -65,7 +65,7 @@ static void printed_take(struct reading *reading, const char *text)
 		return;
 	if (fits && own_us > reading->now_us)
 		reading->now_us = own_us;
-	json_array_append_new(reading->lines, json_pack(
+	json_array_append_new(reading->lines, utf8_pack(
 		"{s:I,s:s,s:s,s:o*}", "time_us", (json_int_t)reading->now_us, "program", "log",
 		"text", text, "estimated", fits ? NULL : json_true()));
 }
@@ -76,9 +76,9 @@ static void event_take(struct reading *reading, const char *real, const char *wh
 	const char *text = what + strlen(" what=");
 
 	reading->now_us = us ?: reading->now_us;
-	json_array_append_new(reading->lines, json_pack(
+	json_array_append_new(reading->lines, utf8_pack(
 		"{s:I,s:s,s:s,s:o}", "time_us", (json_int_t)reading->now_us, "program",
-		"tocsin-event", "text", text, "what", json_stringn(text, strcspn(text, " "))));
+		"tocsin-event", "text", text, "what", utf8_stringn(text, strcspn(text, " "))));
 }
 
 /* After output without a final newline, an event or its stamp is on the same line. */
@@ -187,6 +187,6 @@ json_t *output_merge(const json_t *nodes)
 
 json_t *output_failure(int error, const char *why)
 {
-	return json_string(error != -EOPNOTSUPP ? why : "it runs a release before 0.6; read the "
+	return utf8_string(error != -EOPNOTSUPP ? why : "it runs a release before 0.6; read the "
 			   "package's log in /var/log/tocsin there");
 }

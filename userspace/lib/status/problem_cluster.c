@@ -112,7 +112,7 @@ static bool find_quorum_server(const struct problem_search *search)
 		if (!server || base_json_is(server, "status", "up") ||
 		    json_object_get(server, "refusal"))
 			continue;
-		json_array_append_new(nodes, json_string(name));
+		json_array_append_new(nodes, utf8_string(name));
 		if (!down || base_json_is(search->status, "self", name)) {
 			down = server;
 			where = name;

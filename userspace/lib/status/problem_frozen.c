@@ -10,7 +10,7 @@ static void find_on(const struct problem_search *search, const char *node)
 	size_t at;
 
 	json_array_foreach(json_object_get(base_json_named(nodes, node), "frozen"), at, package) {
-		json_auto_t *why = json_sprintf("%s/cgroup.freeze is 1",
+		json_auto_t *why = utf8_sprintf("%s/cgroup.freeze is 1",
 						base_json_text(package, "cgroup"));
 
 		problem_add(search, ID, base_json_text(package, "name"), node, node,
@@ -43,7 +43,7 @@ bool problem_is_frozen(const json_t *problem)
 static void mark(json_t *run)
 {
 	if (base_json_is(run, "status", "up"))
-		json_object_set_new(run, "status", json_string("frozen"));
+		json_object_set_new(run, "status", utf8_string("frozen"));
 }
 
 void problem_frozen_mark(const json_t *problems, json_t *status)

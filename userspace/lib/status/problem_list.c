@@ -34,7 +34,7 @@ static json_t *expand(const char *template, const json_t *problem, const char *w
 	json_t *result;
 
 	if (!out)
-		return json_string("");
+		return utf8_string("");
 	for (const char *at = template; *at; at++) {
 		int length = 0;
 
@@ -48,7 +48,7 @@ static json_t *expand(const char *template, const json_t *problem, const char *w
 	if (*why)
 		fprintf(out, ": %s", why);
 	fclose(out);
-	result = json_string(text);
+	result = utf8_string(text);
 	free(text);
 	return result;
 }
@@ -59,23 +59,23 @@ void problem_append(const struct problem_search *search, const struct problem_fo
 	const struct problem_row *row = row_of(found->id);
 	const char *object = found->object ?: base_json_text(cluster, "name");
 	const char *error = found->error ?: "", *rest = found->why ?: "";
-	json_auto_t *whole = json_sprintf("%s%s%s", error, *error && *rest ? "; " : "", rest);
+	json_auto_t *whole = utf8_sprintf("%s%s%s", error, *error && *rest ? "; " : "", rest);
 	const char *why = json_string_value(whole) ?: rest;
 	json_t *out;
 
 	if (!row)
 		abort();
-	out = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "id", row->id,
+	out = utf8_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "id", row->id,
 			"severity", severities[row->severity], "kind", row->kind, "object", object,
 			"part", found->part ?: "",
 			"node", found->node ?: strcmp(row->kind, "node") ? "" : object);
 	json_object_set_new(out, "text", expand(found->text ?: row->text, out, why));
-	json_object_set_new(out, "why", json_string(why));
+	json_object_set_new(out, "why", utf8_string(why));
 	json_object_set_new(out, "remedy", expand(found->remedy ?: row->remedy, out, ""));
 	json_object_set_new(out, "command", expand(found->command ?: row->command, out, ""));
-	json_object_set_new(out, "takeover", json_string(problem_takeovers[row->takeover].name));
+	json_object_set_new(out, "takeover", utf8_string(problem_takeovers[row->takeover].name));
 	if (*error)
-		json_object_set_new(out, "error", json_string(error));
+		json_object_set_new(out, "error", utf8_string(error));
 	if (found->nodes)
 		json_object_set_new(out, "nodes", found->nodes);
 	json_array_append_new(search->list, out);
@@ -192,7 +192,7 @@ static bool waits_for(const json_t *packages, const char *name, const char *othe
 		return true;
 	if (json_object_get(seen, name))
 		return false;
-	json_object_set_new(seen, name, json_true());
+	utf8_object_set_new(seen, name, json_true());
 	json_array_foreach(json_object_get(package, "dependencies"), at, need)
 		if (base_json_is(need, "condition", "UP") && !base_json_flag(need, "satisfied") &&
 		    waits_for(packages, base_json_text(need, "package"), other, seen))

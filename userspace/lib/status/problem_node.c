@@ -118,7 +118,7 @@ static void find_sessions(const struct problem_search *search, const json_t *nod
 								      "no_session"), name)))
 			continue;
 		problem_add(search, "session_lost", first ? name : peer, first ? peer : name,
-			    .nodes = json_pack("[s]", first ? peer : name));
+			    .nodes = utf8_pack("[s]", first ? peer : name));
 	}
 }
 
@@ -211,7 +211,7 @@ static void find_large_packets(const struct problem_search *search, const char *
 		if (*why && (first || !*loss_seen(search, peer, name)))
 			problem_add(search, "large_packets_lost", first ? name : peer,
 				    first ? peer : name, .why = why,
-				    .nodes = json_pack("[s]", first ? peer : name));
+				    .nodes = utf8_pack("[s]", first ? peer : name));
 	}
 }
 
@@ -291,7 +291,7 @@ static void find_interfaces(const struct problem_search *search, const json_t *n
 		if (!json_object_get(link, "why") &&
 		    (!base_json_is(link, "status", "down") || is_end_of_lost_path(search, link)))
 			continue;
-		json_object_set_new(listed, name_of(link), json_true());
+		utf8_object_set_new(listed, name_of(link), json_true());
 		add_interface(search, name_of(node), link);
 	}
 	json_array_foreach(json_object_get(node, "standbys"), at, link)

@@ -75,7 +75,7 @@ static bool follows_a_change(const struct problem_search *search, const json_t *
 	const json_t *packages = json_object_get(search->status, "packages"), *dependency;
 	size_t at;
 
-	json_object_set_new(seen, name_of(package), json_true());
+	utf8_object_set_new(seen, name_of(package), json_true());
 	json_array_foreach(json_object_get(package, "dependencies"), at, dependency) {
 		const char *name = base_json_text(dependency, "package");
 		const json_t *other = base_json_named(packages, name);
@@ -361,7 +361,7 @@ static const char *left_behind(const struct problem_search *search, const json_t
 		    !base_json_is(dependency, "condition", "UP") ||
 		    !base_json_is(dependency, "location", "same_node"))
 			continue;
-		json_object_set_new(seen, name, json_true());
+		utf8_object_set_new(seen, name, json_true());
 		other = base_json_named(packages, name);
 		if (other)
 			found = problem_may_take(search, other, node) ?

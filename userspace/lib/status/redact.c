@@ -29,8 +29,8 @@ void redact_event_requote(json_t *event, const char *key, const char *value)
 	char line[EVENT_TEXT_MAX];
 
 	event_requote(base_json_text(event, "text"), value, line);
-	json_object_set_new(event, "text", json_string(line) ?: json_null());
-	json_object_set_new(fields, key, json_string(value) ?: json_null());
+	json_object_set_new(event, "text", utf8_string(line) ?: json_null());
+	utf8_object_set_new(fields, key, utf8_string(value) ?: json_null());
 }
 
 /* ---- the places ---- */
@@ -42,7 +42,7 @@ static json_t *omit(json_t *value)
 
 static json_t *stand_in(json_t *value)
 {
-	return json_string(EVENT_HIDDEN_IN_STATUS);
+	return utf8_string(EVENT_HIDDEN_IN_STATUS);
 }
 
 static json_t *event_hide(json_t *event)
@@ -112,7 +112,7 @@ static json_t *member_put(json_t *own, json_t *value, const char *key, size_t at
 	if (!key)
 		err = json_array_set_new(own, at, shown);
 	else
-		err = shown ? json_object_set_new(own, key, shown) : json_object_del(own, key);
+		err = shown ? utf8_object_set_new(own, key, shown) : json_object_del(own, key);
 	if (err)
 		json_decref(own);
 	return err ? NULL : own;
@@ -177,8 +177,8 @@ json_t *redact_reports(const struct redact_reader *reader, json_t *reports)
 		json_t *own = json_object();
 
 		json_object_foreach(answers, daemon, answer)
-			json_object_set_new(own, daemon, redact(reader, answer));
-		json_object_set_new(shown, node, own);
+			utf8_object_set_new(own, daemon, redact(reader, answer));
+		utf8_object_set_new(shown, node, own);
 	}
 	return shown;
 }

@@ -48,7 +48,7 @@ json_t *reports_questions(const json_t *status)
 	for (size_t i = 0; i < sizeof(daemons) / sizeof(daemons[0]); i++)
 		json_array_foreach(json_object_get(status, "nodes"), at, node)
 			if (is_wanted(status, node, daemons[i]))
-				json_array_append_new(questions, json_pack(
+				json_array_append_new(questions, utf8_pack(
 					"{s:s, s:s, s:s}", "node", base_json_text(node, "name"),
 					"daemon", daemons[i], "op", op_of(status, daemons[i])));
 	return questions;
@@ -65,8 +65,8 @@ void reports_put(json_t *reports, const char *node, const char *daemon, json_t *
 	if (missing)
 		return;
 	if (!json_object_get(reports, node))
-		json_object_set_new(reports, node, json_object());
-	json_object_set(json_object_get(reports, node), daemon, answer);
+		utf8_object_set_new(reports, node, json_object());
+	utf8_object_set(json_object_get(reports, node), daemon, answer);
 }
 
 json_t *reports_get(const json_t *reports, const char *node, const char *daemon)
@@ -107,7 +107,7 @@ json_t *reports_versions(const json_t *reports, const json_t *status, const json
 	if (!runs && installed &&
 	    (base_json_is(status, "self", name) || reports_get(reports, name, "cmcld")))
 		runs = TOCSIN_VERSION_EARLY_NAME;
-	return json_pack("{s:s*, s:s*}", "version", runs, "installed_version",
+	return utf8_pack("{s:s*, s:s*}", "version", runs, "installed_version",
 			 runs && installed && strcmp(runs, installed) ? installed : NULL);
 }
 
@@ -138,9 +138,9 @@ static void mark(json_t *list, const char *state)
 	size_t at;
 
 	json_array_foreach(list, at, item) {
-		json_object_set_new(item, "status", json_string("down"));
+		json_object_set_new(item, "status", utf8_string("down"));
 		if (state)
-			json_object_set_new(item, "state", json_string(state));
+			json_object_set_new(item, "state", utf8_string(state));
 	}
 }
 
@@ -149,7 +149,7 @@ void reports_mark_halted(const json_t *reports, json_t *status)
 	json_t *package, *packages = json_object_get(status, "packages");
 	size_t at;
 
-	json_object_set_new(json_object_get(status, "cluster"), "status", json_string("down"));
+	json_object_set_new(json_object_get(status, "cluster"), "status", utf8_string("down"));
 	mark(json_object_get(status, "nodes"), "halted");
 	if (!all_say(reports, status, "detached", JSON_NULL))
 		return;

@@ -62,10 +62,10 @@ int reports_call(const char *run, const char *node, const char *daemon,
 		return ipc_call_path(path, request, reply);
 	call.op = "node-call";
 	if (!strcmp(daemon, "cmclconfd"))
-		call.args = json_pack("{s:s,s:s,s:O}", "node", node, "op", request->op, "args",
+		call.args = utf8_pack("{s:s,s:s,s:O}", "node", node, "op", request->op, "args",
 				      request->args);
 	else
-		call.args = json_pack("{s:s,s:s,s:{s:s,s:O}}", "node", node, "op", daemon, "args",
+		call.args = utf8_pack("{s:s,s:s,s:{s:s,s:O}}", "node", node, "op", daemon, "args",
 				      "op", request->op, "args", request->args);
 	err = ipc_call_path(path, &call, reply);
 	json_decref(call.args);

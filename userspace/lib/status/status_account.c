@@ -38,7 +38,7 @@ static json_t *remedy_of(const struct status_accounts *own, const char *account,
 
 	if (holder)
 		base_str_print(first, sizeof(first), "first give %s another number. Then ", holder);
-	return json_sprintf("On %s %srun %.*s%s -%c %lld %s%s; see recipes.rst, Users and groups.",
+	return utf8_sprintf("On %s %srun %.*s%s -%c %lld %s%s; see recipes.rst, Users and groups.",
 			    own->node, first, kind, account, missing ? "add" : "mod", *account,
 			    right, base_shell_word(account + kind + 1, word, sizeof(word)),
 			    missing ? "" : ", and renumber its local files");
@@ -55,11 +55,11 @@ static json_t *difference_of(const struct status_accounts *own,
 	if (right < 0 || id == UNKNOWN || id == right || !strchr(account, ' '))
 		return NULL;
 	why = id == MISSING ?
-	      json_sprintf("%s of %s does not exist on %s", account, model->node, own->node) :
-	      json_sprintf("%s has %cid %lld on %s and %lld on %s, so the package's files have "
+	      utf8_sprintf("%s of %s does not exist on %s", account, model->node, own->node) :
+	      utf8_sprintf("%s has %cid %lld on %s and %lld on %s, so the package's files have "
 			   "another owner after a move", account, *account, id, own->node, right,
 			   model->node);
-	return json_pack("{s:o, s:o}", "why", why,
+	return utf8_pack("{s:o, s:o}", "why", why,
 			 "remedy", remedy_of(own, account, right, id == MISSING));
 }
 

@@ -25,7 +25,7 @@ static json_t *address_json(const struct conf_address *address)
 	char text[CONF_ADDRESS_TEXT_MAX];
 
 	conf_address_print(address, text);
-	return json_string(text);
+	return utf8_string(text);
 }
 
 /* ---- nodes ---- */
@@ -41,7 +41,7 @@ static json_t *interfaces_json(const struct builder *builder, const struct conf_
 		for (u8 k = 0; k < link->address_count; k++) {
 			const struct conf_interface_address *address = &link->address[k];
 
-			json_array_append_new(list, json_pack(
+			json_array_append_new(list, utf8_pack(
 				"{s:s, s:o, s:s*, s:b, s:o}", "name", link->name,
 				"address", address_json(&address->address),
 				"status", builder->unknown, "heartbeat", (int)address->heartbeat,
@@ -55,7 +55,7 @@ static json_t *node_json(const struct builder *builder, const struct conf_node *
 {
 	bool halted = builder->unknown && builder->halted && !strcmp(node->name, builder->halted);
 
-	return json_pack("{s:s, s:i, s:s*, s:s*, s:o, s:o*, s:s*}", "name", node->name,
+	return utf8_pack("{s:s, s:i, s:s*, s:s*, s:o, s:o*, s:s*}", "name", node->name,
 			 "id", (int)node->id, "status", halted ? "down" : builder->unknown,
 			 "state", halted ? "halted" : builder->unknown,
 			 "interfaces", interfaces_json(builder, node),
@@ -72,9 +72,9 @@ static json_t *services_json(const struct builder *builder, const struct conf_pa
 	for (u8 i = 0; i < package->service_count; i++) {
 		const struct conf_service *service = &package->service[i];
 		json_t *limit = service->restart == CONF_RESTART_UNLIMITED ?
-				json_string("unlimited") : json_integer(service->restart);
+				utf8_string("unlimited") : json_integer(service->restart);
 
-		json_array_append_new(list, json_pack("{s:s, s:s*, s:o}", "name", service->name,
+		json_array_append_new(list, utf8_pack("{s:s, s:s*, s:o}", "name", service->name,
 						      "status", builder->unknown,
 						      "max_restarts", limit));
 	}
@@ -86,7 +86,7 @@ static json_t *addresses_json(const struct conf_package *package)
 	json_t *list = json_array();
 
 	for (int i = 0; i < package->address_count; i++)
-		json_array_append_new(list, json_pack(
+		json_array_append_new(list, utf8_pack(
 			"{s:o, s:o, s:s}", "subnet", address_json(&package->address[i].subnet),
 			"address", address_json(&package->address[i].address),
 			"status", "unknown"));
@@ -98,7 +98,7 @@ static json_t *package_nodes_json(const struct conf_package *package)
 	json_t *list = json_array();
 
 	for (int i = 0; i < package->node_count; i++)
-		json_array_append_new(list, json_pack("{s:s, s:i}", "name", package->node[i].name,
+		json_array_append_new(list, utf8_pack("{s:s, s:i}", "name", package->node[i].name,
 						      "order", i));
 	return list;
 }
@@ -109,7 +109,7 @@ static json_t *dependencies_json(const struct conf *conf, const struct conf_pack
 	json_t *list = own->dependency_count ? json_array() : NULL;
 
 	for (int i = 0; i < own->dependency_count; i++)
-		json_array_append_new(list, json_pack(
+		json_array_append_new(list, utf8_pack(
 			"{s:s, s:s, s:s, s:s}", "name", own->dependency[i].name,
 			"package", conf->package[own->dependency[i].package].name,
 			"condition", own->dependency[i].down ? "DOWN" : "UP",
@@ -122,7 +122,7 @@ static json_t *package_json(const struct builder *builder, const struct conf_pac
 	const struct conf *conf = builder->conf;
 	bool back = package->failback_policy == CONF_FAILBACK_AUTOMATIC;
 
-	return json_pack("{s:s, s:s*, s:s*, s:o*, s:s, s:b, s:s, s:s, s:s, s:s, s:s,"
+	return utf8_pack("{s:s, s:s*, s:s*, s:o*, s:s, s:b, s:s, s:s, s:s, s:s, s:s,"
 			 " s:o, s:o, s:o*, s:o, s:o*}",
 			 "name", package->name,
 			 "status", builder->unknown, "state", builder->unknown,
@@ -149,10 +149,10 @@ static json_t *cluster_json(const struct builder *builder, unsigned int parts)
 	json_t *server = NULL;
 
 	if (parts & STATUS_CONF_QUORUM && cluster->qs.host)
-		server = json_pack("{s:s, s:s, s:s}",
+		server = utf8_pack("{s:s, s:s, s:s}",
 				   "name", conf_text(builder->conf, cluster->qs.host),
 				   "status", "unknown", "state", "unknown");
-	return json_pack("{s:s, s:s*, s:o*, s:o*}", "name", cluster->name,
+	return utf8_pack("{s:s, s:s*, s:o*, s:o*}", "name", cluster->name,
 			 "status", builder->unknown, "generation",
 			 with_states(builder, json_integer((json_int_t)cluster->generation)),
 			 "quorum_server", server);
@@ -170,7 +170,7 @@ json_t *status_conf_document(const struct conf *conf, unsigned int parts, const 
 		json_array_append_new(nodes, node_json(&builder, &conf->cluster.node[i]));
 	for (u16 i = 0; i < conf->package_count; i++)
 		json_array_append_new(packages, package_json(&builder, &conf->package[i]));
-	return json_pack("{s:o, s:o, s:o, s:o*}", "cluster", cluster_json(&builder, parts),
+	return utf8_pack("{s:o, s:o, s:o, s:o*}", "cluster", cluster_json(&builder, parts),
 			 "nodes", nodes, "packages", packages,
 			 "holds", with_states(&builder, json_array()));
 }
@@ -188,7 +188,7 @@ static void node_addresses_add(json_t *set, const struct conf_node *node, u16 su
 			if (link->address[k].subnet != subnet)
 				continue;
 			conf_address_print(&link->address[k].address, text);
-			json_object_set_new(set, text, json_true());
+			utf8_object_set_new(set, text, json_true());
 		}
 	}
 }
@@ -203,8 +203,8 @@ static json_t *subnet_json(const struct conf_cluster *cluster, u16 index)
 	for (u16 i = 0; i < cluster->node_count; i++)
 		node_addresses_add(addresses, &cluster->node[i], index);
 	conf_address_print(&subnet->network, network);
-	return json_pack("{s:o, s:b, s:o, s:b, s:o}",
-			 "name", json_sprintf("%s/%u", network, subnet->network.prefix_len),
+	return utf8_pack("{s:o, s:b, s:o, s:b, s:o}",
+			 "name", utf8_sprintf("%s/%u", network, subnet->network.prefix_len),
 			 "heartbeat", (int)heartbeat,
 			 "path", heartbeat ? json_integer(subnet->path) : json_null(),
 			 "ip_monitor", subnet->ip_monitor == CONF_IP_MONITOR_ON,

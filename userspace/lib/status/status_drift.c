@@ -54,7 +54,7 @@ static json_t *drift_pack(const char *why, json_int_t count, const char *remedy,
 	if (count > 1)
 		base_str_print(more, sizeof(more), " (and %lld more)", count - 1);
 	base_str_print(text, sizeof(text), "%s%s", why, more);
-	return json_pack("{s:s, s:s, s:s}", "why", text, "remedy", remedy, "command", command);
+	return utf8_pack("{s:s, s:s, s:s}", "why", text, "remedy", remedy, "command", command);
 }
 
 static json_t *accounts_compare(const struct side *own, const struct side *model)

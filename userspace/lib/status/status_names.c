@@ -15,7 +15,7 @@ void status_names_add(json_t *names, const char *name)
 	while (at < json_array_size(names) &&
 	       strverscmp(json_string_value(json_array_get(names, at)), name) < 0)
 		at++;
-	json_array_insert_new(names, at, json_string(name));
+	json_array_insert_new(names, at, utf8_string(name));
 }
 
 const char *status_names(const json_t *names, char text[STATUS_NAMES_MAX])

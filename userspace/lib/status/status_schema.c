@@ -42,7 +42,7 @@ json_t *status_type_names(unsigned int type)
 
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
 		if (type & names[i].type)
-			json_array_append_new(list, json_string(names[i].name));
+			json_array_append_new(list, utf8_string(names[i].name));
 	return list;
 }
 
@@ -52,7 +52,7 @@ static json_t *value_schema(const struct status_field *field, unsigned int more)
 
 	if (properties)
 		status_schema_add(properties, field->object, 0);
-	return json_pack("{s:o, s:o*}", "type", status_type_names(field->type | more),
+	return utf8_pack("{s:o, s:o*}", "type", status_type_names(field->type | more),
 			 "properties", properties);
 }
 
@@ -64,11 +64,11 @@ void status_schema_add(json_t *properties, const struct status_object *object, u
 		if ((field->type & only) != only)
 			continue;
 		if (field->type & STATUS_LIST)
-			schema = json_pack("{s:[s,s], s:o}", "type", "array", "null",
+			schema = utf8_pack("{s:[s,s], s:o}", "type", "array", "null",
 					   "items", value_schema(field, 0));
 		else
 			schema = value_schema(field, STATUS_NULL);
-		json_object_set_new(schema, "description", json_string(field->meaning));
-		json_object_set_new(properties, field->name, schema);
+		json_object_set_new(schema, "description", utf8_string(field->meaning));
+		utf8_object_set_new(properties, field->name, schema);
 	}
 }

@@ -19,7 +19,7 @@ void story_say(struct story_case *c, const char *list, const char *format, ...)
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
-	json_array_append_new(json_object_get(c->story, list), json_string(text));
+	json_array_append_new(json_object_get(c->story, list), utf8_string(text));
 }
 
 bool story_say_on(struct story_case *c, const char *list, const char *head, const char *node,
@@ -35,7 +35,7 @@ bool story_say_on(struct story_case *c, const char *list, const char *head, cons
 	base_str_print(key, sizeof(key), "%s\n%s", head, tail);
 	entry = json_object_get(c->merged, key);
 	if (!entry) {
-		entry = json_pack("{s:[],s:s}", "nodes", "sentence", "");
+		entry = utf8_pack("{s:[],s:s}", "nodes", "sentence", "");
 		if (json_object_set_new_nocheck(c->merged, key, entry))
 			return true;
 		json_array_append(json_object_get(c->story, list),
@@ -57,12 +57,12 @@ const char *story_to(const struct story_case *c)
 
 static json_t *optional(const char *text)
 {
-	return text ? json_string(text) : json_null();
+	return text ? utf8_string(text) : json_null();
 }
 
 static json_t *empty_story(const char *package)
 {
-	return json_pack("{s:s,s:o,s:s,s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[],"
+	return utf8_pack("{s:s,s:o,s:s,s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[],"
 			 "s:[],s:[],s:[]}",
 			 "kind", "none", "package", optional(package), "headline", "",
 			 "answer", "placed", "seen", "guess", "now", "todo", "evidence", "phases",
@@ -78,7 +78,7 @@ void story_todo(struct story_case *c, const char *command, const char *format, .
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
-	json_array_append_new(list, json_pack("{s:s,s:s?}", "text", text, "command", command));
+	json_array_append_new(list, utf8_pack("{s:s,s:s?}", "text", text, "command", command));
 }
 
 /* Before an upgrade only the journals know. */
@@ -100,7 +100,7 @@ static void head(struct story_case *c)
 	const json_t *incident = json_object_get(c->found, "incident");
 	json_t *outage = json_object_get(c->item, "outage_us");
 
-	json_object_update_new(c->story, json_pack(
+	json_object_update_new(c->story, utf8_pack(
 		"{s:s,s:s?,s:s?,s:s?,s:s?,s:O?,s:O?,s:O?,s:O?,s:O?}", "kind", c->kind,
 		"package", c->package,
 		"lost", c->lost ?: base_json_text_or(c->item, "lost_target", NULL),
@@ -136,15 +136,15 @@ static void tell_nothing(struct story_case *c, const struct story_question *ques
 	json_t *text;
 
 	if (question->incident)
-		text = json_sprintf("No incident %s is recorded%s%s.", question->incident,
+		text = utf8_sprintf("No incident %s is recorded%s%s.", question->incident,
 				    package ? " of package " : "", package ?: "");
 	else if (base_json_flag(c->found, "folded"))
-		text = json_sprintf("No details of an incident%s%s are left in the record.",
+		text = utf8_sprintf("No details of an incident%s%s are left in the record.",
 				    package ? " of package " : "", package ?: "");
 	else if (package)
-		text = json_sprintf("Nothing is recorded of package %s.", package);
+		text = utf8_sprintf("Nothing is recorded of package %s.", package);
 	else
-		text = json_string("No failover is recorded, and no loss of a node.");
+		text = utf8_string("No failover is recorded, and no loss of a node.");
 	json_object_set_new(c->story, "headline", text);
 	if (package)
 		story_replicas(c, package);

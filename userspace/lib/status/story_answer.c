@@ -27,7 +27,7 @@ static const char *why(const struct story_case *c, const struct story_record *re
 
 static void set_headline(struct story_case *c, const char *text)
 {
-	json_object_set_new(c->story, "headline", json_string(text));
+	json_object_set_new(c->story, "headline", utf8_string(text));
 }
 
 /* A reason with a colon of its own goes into brackets. */
@@ -195,7 +195,7 @@ static void say_others(struct story_case *c)
 
 		if (!strcmp(name, c->package) || json_object_get(told, name) || count > OTHERS_MAX)
 			continue;
-		json_object_set_new(told, name, json_true());
+		utf8_object_set_new(told, name, json_true());
 		snprintf(names + used, sizeof(names) - used, "%s%s", used ? ", " : "",
 			 count < OTHERS_MAX ? name : "and more (cmwhy --list)");
 	}

@@ -161,7 +161,7 @@ static bool say_crash(struct story_case *c)
 	if (json_object_get(crash, "isolated_us"))
 		story_say(c, "seen", "%s was isolated from the end of its lease until that reset.",
 			  c->lost);
-	json_object_set_new(c->story, "dump", json_pack("{s:s,s:s}", "node", c->lost, "file",
+	json_object_set_new(c->story, "dump", utf8_pack("{s:s,s:s}", "node", c->lost, "file",
 							file));
 	return true;
 }

@@ -138,7 +138,7 @@ static void compare_clocks(struct boots *boots, json_t *story)
 			continue;
 		if (llabs(us) > WRONG_US) {
 			boot->shift_us = -us;
-			json_array_append_new(wrong, json_sprintf(
+			json_array_append_new(wrong, utf8_sprintf(
 				"the clock of %s was %s %s that of %s; the times here are "
 				"corrected for that",
 				boot->node, story_span(llabs(us), span),

@@ -102,7 +102,7 @@ static void time_line(struct story_case *c)
 		story_replica_reword(c, event, text, sizeof(text));
 		if (is_told(rows, event, text))
 			continue;
-		json_array_append_new(rows, json_pack("{s:I,s:I,s:s,s:s,s:s}", "time_us",
+		json_array_append_new(rows, utf8_pack("{s:I,s:I,s:s,s:s,s:s}", "time_us",
 						      (json_int_t)event->at_us, "after_us",
 						      (json_int_t)(event->at_us - begin_us),
 						      "node", event->node, "what", event->what,
@@ -164,7 +164,7 @@ void story_missing(struct story_case *c)
 
 		cut = cut || json_is_true(json_object_get(node, "cut"));
 		if (name && error)
-			json_array_append_new(missing, json_pack("{s:s,s:s}", "node", name, "why",
+			json_array_append_new(missing, utf8_pack("{s:s,s:s}", "node", name, "why",
 								 error));
 		else if (name && used < sizeof(names))
 			used += (size_t)snprintf(names + used, sizeof(names) - used, "%s%s",

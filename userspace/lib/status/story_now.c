@@ -188,7 +188,7 @@ static void say_current(struct story_case *c, const json_t *package)
 		json_array_append(nodes, json_object_get(package, "node"));
 	json_array_foreach(json_object_get(package, "instances"), at, part)
 		if (is_up(part))
-			json_array_append_new(nodes, json_string(base_json_text(part, "name")));
+			json_array_append_new(nodes, utf8_string(base_json_text(part, "name")));
 	json_array_foreach(nodes, at, part)
 		name_add(names, json_string_value(part));
 	if (*names && is_unwatched(package))
@@ -196,7 +196,7 @@ static void say_current(struct story_case *c, const json_t *package)
 			  c->package, names);
 	else if (*names)
 		story_say(c, "now", "%s runs on %s.", c->package, names);
-	json_object_set_new(c->story, "current", json_pack(
+	json_object_set_new(c->story, "current", utf8_pack(
 		"{s:s,s:o}", "state", base_json_text(package, "state"), "nodes", nodes));
 }
 
@@ -241,7 +241,7 @@ static void log_of(struct story_case *c, const char *node, json_t *told)
 
 	if (!node || json_object_get(told, node))
 		return;
-	json_object_set_new(told, node, json_true());
+	utf8_object_set_new(told, node, json_true());
 	snprintf(command, sizeof(command), "less " ASSIST_LOG_DIR "/%s.log", c->package);
 	story_todo(c, command, "On %s: what the package's scripts and services wrote (or in its "
 		   "script_log_file).", node);

@@ -20,9 +20,9 @@ static void say(struct story_case *c, const json_t *package)
 			   "that automatically.", story_field(found, "peer"));
 	if (strcmp(c->kind, "none") || !base_json_is(package, "status", "start_wait"))
 		return;
-	json_object_update_new(c->story, json_pack(
+	json_object_update_new(c->story, utf8_pack(
 		"{s:s,s:s,s:o}", "kind", "down", "package", name, "headline",
-		json_sprintf("Package %s is not started: %s.", name, what)));
+		utf8_sprintf("Package %s is not started: %s.", name, what)));
 }
 
 void story_outside(struct story_case *c, const char *name)

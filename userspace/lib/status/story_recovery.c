@@ -69,7 +69,7 @@ void story_recovery_say(struct story_case *c)
 			output_say(c, event);
 		if (story_is(event, "package-recovery") &&
 		    concerns(c, event, story_field(event, "owner")))
-			step = json_sprintf("Recovery of %s: %s.", c->package,
+			step = utf8_sprintf("Recovery of %s: %s.", c->package,
 					    story_field(event, "text"));
 		if (step && !base_json_has(seen, json_string_value(step)))
 			story_say(c, "seen", "%s", json_string_value(step));

@@ -242,7 +242,7 @@ static void say_phases(struct story_case *c, const struct phase *all, size_t cou
 			known[used++] = all[i];
 	most = used ? longest(known, used) : 0;
 	for (size_t i = 0; i < used; i++)
-		json_array_append_new(list, json_pack("{s:s,s:I,s:s,s:b}", "name", known[i].name,
+		json_array_append_new(list, utf8_pack("{s:s,s:I,s:s,s:b}", "name", known[i].name,
 						      "us", (json_int_t)(known[i].to_us -
 						      known[i].from_us), "text", known[i].text,
 						      "longest", i == most));

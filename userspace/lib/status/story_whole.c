@@ -21,7 +21,7 @@ static void tell_isolation(struct story_case *c, s64 begin_us, s64 end_us)
 	char span[24];
 
 	if (length_us && json_array_size(nodes) > 1)
-		json_object_set_new(c->story, "headline", json_sprintf(
+		json_object_set_new(c->story, "headline", utf8_sprintf(
 			"All heartbeat networks were away for %s; %s.", story_span(length_us, span),
 			quiet ? "the cluster restarted nothing" : "the nodes waited for them"));
 	if (!length_us)
@@ -94,7 +94,7 @@ void story_whole(struct story_case *c)
 	s64 begin_us = story_sane(base_json_int(incident, "begin_us"));
 	s64 end_us = story_sane(base_json_int(c->found, "over_us")) ?: begin_us;
 
-	json_object_update_new(c->story, json_pack(
+	json_object_update_new(c->story, utf8_pack(
 		"{s:s,s:I,s:I}", "headline", base_json_text(incident, "headline"),
 		"begin_us", (json_int_t)begin_us, "end_us", (json_int_t)end_us));
 	if (!strcmp(c->kind, "isolation"))

@@ -34,7 +34,7 @@ static int take(const json_t *row, const char *field, char *out, size_t size)
 static int rows(const char *text, size_t size, const char *kind,
 		int (*each)(void *arg, const json_t *row), void *arg)
 {
-	json_t *root = jsontext_load(text, size, JSON_DISABLE_EOF_CHECK);
+	json_t *root = utf8_loadb(text, size, JSON_DISABLE_EOF_CHECK);
 	const json_t *reports = json_object_get(root, "report"), *report, *row;
 	int err = json_is_array(reports) ? 0 : -EPROTO;
 	size_t i, j;

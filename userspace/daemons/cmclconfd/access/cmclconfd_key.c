@@ -115,7 +115,7 @@ static void step_answer(struct ipc_request *request, struct keys *keys, const ch
 	if (!strcmp(step, "draw"))
 		base_key_print(&keys->wanted, text);
 	/* A cmcld that opens its socket after this look reads the files once more. */
-	ipc_reply_result(request, json_pack("{s:b,s:b,s:i,s:s}", "changing",
+	ipc_reply_result(request, utf8_pack("{s:b,s:b,s:i,s:s}", "changing",
 					    keys->has_next || keys->has_former, "cmcld",
 					    clconfd_cmcld_runs(keys->daemon), "id",
 					    (int)keys->wanted.id, "key", text));
@@ -151,7 +151,7 @@ void clconfd_key_warn(const struct clconfd *daemon, json_t *faults)
 {
 	if (access(clconfd_etc(daemon, NEXT), F_OK) && access(clconfd_etc(daemon, FORMER), F_OK))
 		return;
-	json_array_append_new(faults, json_pack("{s:s,s:s}", "severity", "warning", "text",
+	json_array_append_new(faults, utf8_pack("{s:s,s:s}", "severity", "warning", "text",
 						"a change of the key is not finished, and the old "
 						"key is still accepted; run cmkeygen -r"));
 }

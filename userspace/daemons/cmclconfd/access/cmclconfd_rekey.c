@@ -46,7 +46,7 @@ static void request_make(struct rekey *rekey, struct clconfd_call *call, const c
 {
 	clconfd_call_clear(call);
 	call->op = "key";
-	call->args = json_pack("{s:s,s:I,s:s*}", "step", step, "generation",
+	call->args = utf8_pack("{s:s,s:I,s:s*}", "step", step, "generation",
 			       (json_int_t)rekey->conf->cluster.generation, "key",
 			       *rekey->key ? rekey->key : NULL);
 }
@@ -106,7 +106,7 @@ static void steps_run(struct rekey *rekey)
 	}
 	sleep(IN_FLIGHT_S);
 	if (step_all(rekey, "drop", "removing the old key"))
-		rekey->job->result = json_pack("{s:I,s:i}", "id", rekey->id, "nodes",
+		rekey->job->result = utf8_pack("{s:I,s:i}", "id", rekey->id, "nodes",
 					       rekey->conf->cluster.node_count);
 }
 

@@ -44,7 +44,7 @@ static void run_take(struct ipc_job *job)
 	int err = ipc_call_path(clconfd_run(clconfd_of(job), "cmexecd.sock"), &call, &reply);
 
 	if (reply)
-		job->result = json_pack("{s:O}", err ? "refusal" : "answer", reply);
+		job->result = utf8_pack("{s:O}", err ? "refusal" : "answer", reply);
 	else if (err == -ENOENT || err == -ECONNREFUSED)
 		ipc_job_fail(job, EPERM, "tocsin-cmexecd.socket is masked or stopped there, so it "
 			     "takes no files and commands");
@@ -79,8 +79,8 @@ static void caller_add(const struct ipc_job *job, json_t *args)
 	uid_t login;
 
 	json_object_set_new(args, "by", ipc_peer_login(ipc_request_peer(job->request), &login) ?
-			    json_sprintf("root on %s (logged in as user %u)", self, login) :
-			    json_sprintf("root on %s", self));
+			    utf8_sprintf("root on %s (logged in as user %u)", self, login) :
+			    utf8_sprintf("root on %s", self));
 }
 
 static void run_send(struct ipc_job *job)
@@ -112,7 +112,7 @@ static void run_send(struct ipc_job *job)
 	else
 		job->result = json_incref(call.result);
 	if (job->result && call.reached)
-		json_object_set_new(job->result, "address", json_string(call.reached));
+		json_object_set_new(job->result, "address", utf8_string(call.reached));
 	clconfd_call_clear(&call);
 }
 

@@ -64,9 +64,9 @@ static json_t *who_asks(const struct ipc_request *request, const char *self)
 		return json_incref(as);
 	/* Nobody: what is no "as", or comes from another than root, gives nothing. */
 	if (!uid || as)
-		return json_pack("{s:s, s:s}", "user", "", "host", "");
+		return utf8_pack("{s:s, s:s}", "user", "", "host", "");
 	name_of(uid, name, sizeof(name));
-	return json_pack("{s:s, s:s}", "user", name, "host", self);
+	return utf8_pack("{s:s, s:s}", "user", name, "host", self);
 }
 
 static struct role_user user_of(const struct conf *conf, const json_t *as)
@@ -174,7 +174,7 @@ void clconfd_role_nodes(struct ipc_request *request, json_t *args, void *arg)
 		return;
 	}
 	for (i = 0; i < conf->cluster.node_count; i++)
-		json_array_append_new(names, json_string(conf->cluster.node[i].name));
+		json_array_append_new(names, utf8_string(conf->cluster.node[i].name));
 	free(conf);
-	ipc_reply_result(request, json_pack("{s:o}", "nodes", names));
+	ipc_reply_result(request, utf8_pack("{s:o}", "nodes", names));
 }

@@ -59,7 +59,7 @@ static void tell(const struct clconfd *daemon, struct ipc_request *request)
 	for (int i = 0; i < count; i++)
 		json_array_append_new(users, ipc_bytes_of_text(entries[i].user));
 	if (shared)
-		ipc_reply_result(request, json_pack("{s:o,s:O}", "shared",
+		ipc_reply_result(request, utf8_pack("{s:o,s:O}", "shared",
 						    ipc_bytes_of_text(shared), "users", users));
 	else
 		ipc_reply_error(request, EINVAL, "%.700s", error);
@@ -96,7 +96,7 @@ static void push(const struct clconfd *daemon, struct clconfd_call *call, json_t
 {
 	struct clconfd_call put = *call;
 
-	put.args = json_pack("{s:O}", "shared", shared);
+	put.args = utf8_pack("{s:O}", "shared", shared);
 	put.result = NULL;
 	put.address_count = 1;
 	put.timeout_ns = PUSH_NS;
@@ -156,9 +156,9 @@ static void run_share(struct ipc_job *job)
 	if (exchange(clconfd_of(job), asked, peers->count, error))
 		ipc_job_fail(job, EINVAL, "%.700s", error);
 	else
-		job->result = json_pack("{s:O}", "nodes", nodes);
+		job->result = utf8_pack("{s:O}", "nodes", nodes);
 	for (struct clconfd_call *call = peers->call; call < peers->call + peers->count; call++) {
-		json_array_append_new(nodes, json_pack(
+		json_array_append_new(nodes, utf8_pack(
 			"{s:s,s:O*,s:o*,s:b}", "name", call->node,
 			"users", json_object_get(call->result, "users"),
 			"error", call->error ? clconfd_text(call->text) : NULL,
@@ -201,7 +201,7 @@ static void conf_follow(struct sharer *sharer)
 	done = json_object();
 	for (unsigned int i = 0; i < sharer->peers.count; i++)
 		if (json_object_get(sharer->done, sharer->peers.call[i].node))
-			json_object_set_new(done, sharer->peers.call[i].node, json_true());
+			utf8_object_set_new(done, sharer->peers.call[i].node, json_true());
 	json_decref(sharer->done);
 	sharer->done = done;
 }
@@ -239,7 +239,7 @@ static void turn(struct sharer *sharer)
 	for (unsigned int i = 0; i < count; i++) {
 		/* A node of an earlier release asks by itself when it is upgraded. */
 		if (!err && (!calls[i].error || calls[i].error == -EOPNOTSUPP))
-			json_object_set_new(sharer->done, calls[i].node, json_true());
+			utf8_object_set_new(sharer->done, calls[i].node, json_true());
 		clconfd_call_clear(&calls[i]);
 	}
 	free(calls);

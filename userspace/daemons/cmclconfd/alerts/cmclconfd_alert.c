@@ -28,7 +28,7 @@ static json_t *state_of(const struct clconfd *daemon)
 	enum clconfd_duty duty = base_clock_ns() < announced.until_ns ? announced.duty :
 				 CLCONFD_DUTY_NONE;
 
-	return json_pack("{s:b, s:b, s:b, s:b}", "ready", duty != CLCONFD_DUTY_NONE,
+	return utf8_pack("{s:b, s:b, s:b, s:b}", "ready", duty != CLCONFD_DUTY_NONE,
 			 "sender", duty == CLCONFD_DUTY_SENDER, "member", (bool)announced.member,
 			 "cmcld", clconfd_cmcld_runs(daemon));
 }

@@ -59,12 +59,12 @@ static json_t *run_program(const char *name, struct program *program)
 	if (run.output)
 		base_utf8_line(run.output);
 	if (code == -ETIMEDOUT)
-		error = json_sprintf("%s did not end within %llu s, and was killed", name,
+		error = utf8_sprintf("%s did not end within %llu s, and was killed", name,
 				     ALERT_DELIVERY_NS / BASE_NS_PER_S);
 	else if (code < 0)
-		error = json_sprintf("%s: %s", name, strerror(-code));
+		error = utf8_sprintf("%s: %s", name, strerror(-code));
 	else if (code)
-		error = json_sprintf("%s ended with status %d: %s", name, code,
+		error = utf8_sprintf("%s ended with status %d: %s", name, code,
 				     run.output ? base_str_trim(run.output) : "it printed nothing");
 	free(run.output);
 	return error;
@@ -80,12 +80,12 @@ static json_t *send_mail(const json_t *message, const json_t *to)
 
 	json_array_foreach(to, at, address)
 		if (!alert_is_address(json_string_value(address) ?: ""))
-			return json_string("a recipient is no mail address");
+			return utf8_string("a recipient is no mail address");
 	if (access(SENDMAIL, X_OK))
-		return json_string(NO_SENDMAIL);
+		return utf8_string(NO_SENDMAIL);
 	argv = calloc(json_array_size(to) + 3, sizeof(*argv));
 	if (!argv)
-		return json_string(strerror(ENOMEM));
+		return utf8_string(strerror(ENOMEM));
 	argv[0] = SENDMAIL;
 	argv[1] = "-oi";
 	json_array_foreach(to, at, address)
@@ -112,7 +112,7 @@ static json_t *run_command(const json_t *message, const char *command)
 	json_t *error;
 
 	for (size_t i = 0; i < COUNT; i++) {
-		json_array_append_new(texts, json_sprintf("TOCSIN_ALERT_%s=%.*s", variables[i][0],
+		json_array_append_new(texts, utf8_sprintf("TOCSIN_ALERT_%s=%.*s", variables[i][0],
 				      VARIABLE_MAX, base_json_text(message, variables[i][1])));
 		env[2 + i] = json_string_value(json_array_get(texts, i));
 	}
@@ -132,10 +132,10 @@ static json_t *carry_out(const json_t *order)
 			      clconfd_mailer_stopped() : NULL;
 
 	if (stopped)
-		return json_pack("{s:s, s:o}", "stopped", stopped, "error", json_sprintf(
+		return utf8_pack("{s:s, s:o}", "stopped", stopped, "error", utf8_sprintf(
 			"%s is not running, and no other member has taken the mail; start %s or "
 			"its package", stopped, stopped));
-	return json_pack("{s:o*}", "error", is_mail ?
+	return utf8_pack("{s:o*}", "error", is_mail ?
 			 send_mail(message, json_object_get(order, "to")) :
 			 run_command(message, base_json_text(order, "command")));
 }
@@ -195,7 +195,7 @@ static void run_deliver(struct ipc_job *job)
 	json_auto_t *answer = NULL;
 
 	json_object_set_new(job->args, "command",
-			    json_string(conf ? conf_text(conf, conf->cluster.alert_command) : ""));
+			    utf8_string(conf ? conf_text(conf, conf->cluster.alert_command) : ""));
 	if (!base_json_is(job->args, "channel", ALERT_MAIL) &&
 	    !*base_json_text(job->args, "command")) {
 		ipc_job_fail(job, ENOENT, "its configuration has no ALERT_COMMAND");
@@ -233,7 +233,7 @@ void clconfd_alert_relay(struct ipc_request *request, json_t *args, void *arg)
 
 static void warn(json_t *faults, json_t *text)
 {
-	json_array_append_new(faults, json_pack("{s:s, s:o}", "severity", "warning", "text", text));
+	json_array_append_new(faults, utf8_pack("{s:s, s:o}", "severity", "warning", "text", text));
 }
 
 /* The shell would cut the URL there and report success, while nothing is posted. */
@@ -263,12 +263,12 @@ static void command_check(const char *command, const char *path, json_t *faults)
 	char why[CLCONFD_TEXT_MAX / 2];
 
 	if (has_bare_ampersand(command))
-		json_array_append_new(faults, json_pack(
+		json_array_append_new(faults, utf8_pack(
 			"{s:s, s:s}", "severity", "error", "text",
 			"ALERT_COMMAND has a URL with &, where the shell ends the command; put the "
 			"URL in single quotes"));
 	if (*path && base_script_check(path, why, sizeof(why)))
-		warn(faults, json_sprintf("ALERT_COMMAND %s: %s", path, why));
+		warn(faults, utf8_sprintf("ALERT_COMMAND %s: %s", path, why));
 	clconfd_hazard_program(faults, "ALERT_COMMAND", "ALERT_COMMAND", path);
 }
 
@@ -284,9 +284,9 @@ void clconfd_alert_warn(const struct conf *conf, json_t *faults)
 	json_array_foreach(json_object_get(settings, "invalid"), at, text)
 		warn(faults, json_incref(text));
 	if (alert_has_mail(settings) && access(SENDMAIL, X_OK))
-		warn(faults, json_string(NO_SENDMAIL));
+		warn(faults, utf8_string(NO_SENDMAIL));
 	if (alert_has_mail(settings) && mailer && !*base_json_text(settings, "command"))
-		warn(faults, json_sprintf("alerts go only by mail; if sendmail needs the server of "
+		warn(faults, utf8_sprintf("alerts go only by mail; if sendmail needs the server of "
 					  "package %s, nobody is told while that is down; add an "
 					  "ALERT_COMMAND", mailer->name));
 	base_str_print(path, sizeof(path), "%s", base_json_text(settings, "command"));
@@ -294,7 +294,7 @@ void clconfd_alert_warn(const struct conf *conf, json_t *faults)
 	command_check(base_json_text(settings, "command"), path, faults);
 	err = *path && access(path, X_OK) ? errno : 0;
 	if (err)
-		warn(faults, json_sprintf("ALERT_COMMAND %s: %s; %s", path, strerror(err),
+		warn(faults, utf8_sprintf("ALERT_COMMAND %s: %s; %s", path, strerror(err),
 					  err == EACCES ? "make it executable" :
 					  clconfd_advice_copy(path, advice)));
 }

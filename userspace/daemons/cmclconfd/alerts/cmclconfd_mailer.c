@@ -102,7 +102,7 @@ json_t *clconfd_mailer_relay(const struct clconfd *daemon, const struct conf *co
 	size_t at;
 
 	if (takes(daemon, conf, owner, order))
-		return json_string(owner);
+		return utf8_string(owner);
 	json_array_foreach(json_object_get(status, "nodes"), at, node)
 		if (base_json_is(node, "status", "up") && !base_json_is(node, "name", owner) &&
 		    base_clock_ns() < until_ns &&

@@ -44,7 +44,7 @@ static void settings_update(struct clconfd_sender *sender)
 		struct clconfd_call call;
 
 		clconfd_call_init(&call, conf, &conf->cluster.node[i]);
-		json_object_set_new(sender->peers, call.node, clconfd_call_node(&call));
+		utf8_object_set_new(sender->peers, call.node, clconfd_call_node(&call));
 	}
 	free(conf);
 	if (!alert_book_fits(sender->book, base_json_text(sender->settings, "id")))
@@ -57,7 +57,7 @@ static json_t *status_without_cmcld(const struct clconfd_sender *sender)
 	struct conf *conf = clconfd_store_conf(sender->daemon);
 	json_t *status = conf ? status_conf_document(conf, STATUS_CONF_STATES, self) : NULL;
 
-	json_object_set_new(status, "self", json_string(self));
+	json_object_set_new(status, "self", utf8_string(self));
 	free(conf);
 	return status;
 }
@@ -89,7 +89,7 @@ static bool has_no_member(struct clconfd_sender *sender)
 	json_object_foreach(answers, node, answer) {
 		if (json_is_null(answer) || base_json_flag(answer, "member"))
 			return false;
-		json_array_append_new(nodes, json_string(node));
+		json_array_append_new(nodes, utf8_string(node));
 		reports_put(reports, node, "cmclconfd", answer);
 	}
 	if (2 * json_array_size(nodes) <= json_array_size(all))
@@ -138,14 +138,14 @@ static bool look(struct clconfd_sender *sender, u64 *pause_ns)
 /* As the answer to "cluster-events", but a node that is away delays nothing. */
 static json_t *events_fetch(const struct clconfd_sender *sender)
 {
-	json_auto_t *args = json_pack("{s:f, s:I}", "since", (double)time(NULL) - STORY_S, "limit",
+	json_auto_t *args = utf8_pack("{s:f, s:I}", "since", (double)time(NULL) - STORY_S, "limit",
 				      (json_int_t)(STORY_EVENTS / json_array_size(sender->nodes)));
 	json_auto_t *answers = clconfd_sender_ask(sender, sender->nodes, "events", args);
 	json_t *nodes = json_array(), *answer;
 	const char *node;
 
 	json_object_foreach(answers, node, answer)
-		if (!json_object_set_new(answer, "name", json_string(node)))
+		if (!json_object_set_new(answer, "name", utf8_string(node)))
 			json_array_append(nodes, answer);
 	return nodes;
 }

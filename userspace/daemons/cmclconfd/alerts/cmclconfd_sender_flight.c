@@ -73,7 +73,7 @@ static void start(struct clconfd_sender *sender, const json_t *entry, const char
 	base_str_print(flight->subject, sizeof(flight->subject), "%s",
 		       base_json_text(message, "subject"));
 	clconfd_sender_call(sender, &flight->call, node_for(sender, tries), "alert-deliver",
-			    json_pack("{s:s, s:b, s:o*, s:o*}", "channel", channel,
+			    utf8_pack("{s:s, s:b, s:o*, s:o*}", "channel", channel,
 				      "last", alert_outbox_is_last(tries),
 				      "message", json_deep_copy(message),
 				      "to", json_deep_copy(json_object_get(entry, "to"))));

@@ -40,7 +40,7 @@ json_t *clconfd_sender_ask(const struct clconfd_sender *sender, const json_t *no
 	clconfd_call_run_all(sender->daemon, calls, count);
 	for (unsigned int i = 0; i < count; i++) {
 		if (!calls[i].error || calls[i].error == -EOPNOTSUPP)
-			json_object_set_new(answers, calls[i].node,
+			utf8_object_set_new(answers, calls[i].node,
 					    redact(NULL, calls[i].result) ?: json_null());
 		clconfd_call_clear(&calls[i]);
 	}
@@ -57,7 +57,7 @@ static void question_read(const struct clconfd_sender *sender, struct clconfd_ca
 		clconfd_sender_call(sender, call, node, op, NULL);
 	else
 		clconfd_sender_call(sender, call, node, base_json_text(question, "daemon"),
-				    json_pack("{s:s, s:{}}", "op", op, "args"));
+				    utf8_pack("{s:s, s:{}}", "op", op, "args"));
 }
 
 static json_t *report_fetch(const void *arg, const json_t *question)
@@ -104,7 +104,7 @@ static bool leader_goes_on(const struct clconfd_sender *sender)
 {
 	const json_t *node = base_json_named(json_object_get(sender->status, "nodes"),
 					     sender->leader);
-	json_auto_t *one = json_pack("[s]", sender->leader), *answers = NULL;
+	json_auto_t *one = utf8_pack("[s]", sender->leader), *answers = NULL;
 
 	if (!base_json_has(sender->nodes, sender->leader) && !base_json_is(node, "state", "halted"))
 		return false;
@@ -166,7 +166,7 @@ static bool is_superseded(const struct clconfd_sender *sender, json_t *answers)
 /* This node is always asked, because the order of the answers decides between two senders. */
 static void put(struct clconfd_sender *sender, const json_t *wanted)
 {
-	json_auto_t *args = json_pack("{s:O}", "book", sender->shared);
+	json_auto_t *args = utf8_pack("{s:O}", "book", sender->shared);
 	json_auto_t *nodes = json_array(), *answers = NULL;
 	const char *first;
 	json_t *node;

@@ -68,7 +68,7 @@ static ssize_t piece_fetch(struct ipc_job *job, struct clconfd_call *call)
 
 	clconfd_call_clear(call);
 	call->op = "get";
-	call->args = json_pack("{s:I}", "offset", (json_int_t)job->size);
+	call->args = utf8_pack("{s:I}", "offset", (json_int_t)job->size);
 	clconfd_call_run(clconfd_of(job), call);
 	if (call->error)
 		return call->error;
@@ -117,7 +117,7 @@ static void fetch(struct ipc_job *job, struct clconfd_call *call, bool first)
 		json_object_set_new(job->result, "removed", json_true());
 	else if (first)
 		fit_check(job, conf);
-	json_object_set_new(job->result, "from", json_string(call->node));
+	json_object_set_new(job->result, "from", utf8_string(call->node));
 	free(conf);
 }
 
@@ -136,7 +136,7 @@ static void spread(const struct ipc_job *job, const struct conf *own, struct clc
 		clconfd_call_init(&here, own, self);
 		clconfd_call_clear(&calls[i]);
 		calls[i].op = "catch-up";
-		calls[i].args = json_pack("{s:o}", "from", clconfd_call_node(&here));
+		calls[i].args = utf8_pack("{s:o}", "from", clconfd_call_node(&here));
 		clconfd_call_run(clconfd_of(job), &calls[i]);
 	}
 }
@@ -149,10 +149,10 @@ static void findings_report(struct ipc_job *job, const struct conf *own,
 
 	for (unsigned int i = 0; i < count; i++)
 		if (calls[i].error)
-			json_array_append_new(silent, json_string(calls[i].node));
+			json_array_append_new(silent, utf8_string(calls[i].node));
 	json_object_set_new(job->result, "silent", silent);
 	if (best)
-		json_object_set_new(job->result, "newer", json_pack(
+		json_object_set_new(job->result, "newer", utf8_pack(
 			"{s:s, s:I}", "node", best->node,
 			"generation", (json_int_t)generation_of(best, own)));
 }
@@ -163,7 +163,7 @@ static void run_catchup(struct ipc_job *job)
 	struct conf *own = clconfd_store_conf(clconfd_of(job));
 	unsigned int count = calls ? sources(job, own, calls) : 0;
 
-	job->result = json_pack("{s:b}", "removed", 0);
+	job->result = utf8_pack("{s:b}", "removed", 0);
 	best = newest(job, own, calls, count);
 	if (json_is_true(json_object_get(job->args, "epoch")))
 		json_object_set_new(job->result, "epoch", json_integer(

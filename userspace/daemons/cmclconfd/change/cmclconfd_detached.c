@@ -56,7 +56,7 @@ json_t *clconfd_detached_here(const struct clconfd *daemon)
 
 	for (size_t i = 0; self && i < count && !found; i++)
 		if (pkg_saved_owner(&saved[i], name) == self->id)
-			found = json_string(name);
+			found = utf8_string(name);
 	free(conf);
 	free(saved);
 	return found;

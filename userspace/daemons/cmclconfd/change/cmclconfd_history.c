@@ -40,8 +40,8 @@ json_t *clconfd_history_origin(const struct ipc_job *job)
 
 	if (clconfd_role_person(job->request, user, sizeof(user)) ||
 	    !*base_json_text(origin, "user"))
-		json_object_set_new(origin, "user", json_string(user));
-	json_object_set_new(origin, "node", json_string(clconfd_of(job)->options.node));
+		json_object_set_new(origin, "user", utf8_string(user));
+	json_object_set_new(origin, "node", utf8_string(clconfd_of(job)->options.node));
 	json_object_set_new(origin, "time", json_integer(time(NULL)));
 	return origin;
 }
@@ -103,8 +103,8 @@ static void run_list(struct ipc_job *job)
 		return;
 	list = clconfd_archive_list(clconfd_of(job), &head);
 	pthread_mutex_unlock(&disk_lock);
-	job->result = json_pack("{s:o,s:o}", "history", list, "cluster_id",
-				json_sprintf("%016llx", (unsigned long long)head.cluster_id));
+	job->result = utf8_pack("{s:o,s:o}", "history", list, "cluster_id",
+				utf8_sprintf("%016llx", (unsigned long long)head.cluster_id));
 }
 
 static void run_get(struct ipc_job *job)
@@ -118,7 +118,7 @@ static void run_get(struct ipc_job *job)
 	origin = clconfd_archive_get(clconfd_of(job), head.cluster_id, (u64)generation, &bytes);
 	pthread_mutex_unlock(&disk_lock);
 	if (origin)
-		job->result = json_pack("{s:o,s:o}", "origin", origin, "data", bytes);
+		job->result = utf8_pack("{s:o,s:o}", "origin", origin, "data", bytes);
 	else
 		ipc_job_fail(job, ENOENT, "generation %lld is not in the history; cmgetconf "
 			     "--history lists those that are", generation);
@@ -139,7 +139,7 @@ static bool fetch_one(struct ipc_job *job, struct clconfd_call *call, json_int_t
 
 	clconfd_call_clear(call);
 	call->op = "history-get";
-	call->args = json_pack("{s:I}", "generation", generation);
+	call->args = utf8_pack("{s:I}", "generation", generation);
 	clconfd_call_run(clconfd_of(job), call);
 	data = ipc_bytes_read(json_object_get(call->result, "data"), &size);
 	good = data && disk_enter(job, &head);
@@ -178,7 +178,7 @@ static void fetch_from(struct ipc_job *job, struct clconfd_call *call, const str
 			continue;
 		if (!own && !fetch_one(job, call, generation))
 			return;
-		json_object_set(have, key, origin);
+		utf8_object_set(have, key, origin);
 	}
 }
 

@@ -18,12 +18,12 @@
 
 static json_t *with_id(const struct clconfd_party *party)
 {
-	return json_pack("{s:s}", "id", party->id);
+	return utf8_pack("{s:s}", "id", party->id);
 }
 
 static json_t *with_origin(const struct clconfd_party *party, const json_t *origin)
 {
-	return json_pack("{s:s,s:o*}", "id", party->id, "origin", json_deep_copy(origin));
+	return utf8_pack("{s:s,s:o*}", "id", party->id, "origin", json_deep_copy(origin));
 }
 
 /* Sends the bytes to every node that is still good, piece by piece. */
@@ -38,7 +38,7 @@ static void send_pieces(struct clconfd_party *party)
 		json_t *args;
 
 		base_hex_write(hex, job->data + offset, bytes);
-		args = json_pack("{s:s,s:I,s:I,s:s}", "id", party->id, "size",
+		args = utf8_pack("{s:s,s:I,s:I,s:s}", "id", party->id, "size",
 				 (json_int_t)job->size, "offset", (json_int_t)offset,
 				 "data", hex);
 		clconfd_party_ask(party, "stage", args);
@@ -59,7 +59,7 @@ static void warn_behind(struct clconfd_party *party, unsigned int i)
 	clconfd_call_init(&call, party->conf, &party->conf->cluster.node[i]);
 	if (clconfd_running_check(party->job, &call, party->conf, party->kinds, NULL) ==
 	    -EOPNOTSUPP)
-		json_array_append_new(faults, json_pack("{s:s,s:s}", "severity", "warning", "text",
+		json_array_append_new(faults, utf8_pack("{s:s,s:s}", "severity", "warning", "text",
 							call.text));
 	clconfd_call_clear(&call);
 }
@@ -70,8 +70,8 @@ static json_t *answer_of(const struct clconfd_party *party, unsigned int i)
 	json_t *faults = json_object_get(call->result, "faults");
 
 	if (call->error)
-		return json_pack("{s:s,s:s}", "name", call->node, "error", call->text);
-	return json_pack("{s:s,s:I,s:O}", "name", call->node, "generation",
+		return utf8_pack("{s:s,s:s}", "name", call->node, "error", call->text);
+	return utf8_pack("{s:s,s:I,s:O}", "name", call->node, "generation",
 			 party->generation[i], "faults", faults);
 }
 
@@ -89,7 +89,7 @@ void clconfd_install_check(struct ipc_job *job)
 	clconfd_party_gather(party);
 	if (!clconfd_party_failed(party)) {
 		send_pieces(party);
-		args = json_pack("{s:s,s:O*,s:O*}", "id", party->id, "changed_and",
+		args = utf8_pack("{s:s,s:O*,s:O*}", "id", party->id, "changed_and",
 				 json_object_get(job->args, "changed_and"), "returning",
 				 json_object_get(job->args, "returning"));
 		clconfd_party_ask(party, "verify", args);
@@ -100,7 +100,7 @@ void clconfd_install_check(struct ipc_job *job)
 	for (unsigned int i = 0; i < party->count; i++)
 		if (party->call[i].error || json_object_get(party->call[i].result, "faults"))
 			json_array_append_new(answers, answer_of(party, i));
-	job->result = json_pack("{s:o,s:b,s:O,s:s}", "nodes", answers, "running",
+	job->result = utf8_pack("{s:o,s:b,s:O,s:s}", "nodes", answers, "running",
 				clconfd_party_any_runs(party), "away", party->reasons,
 				"obstacle", party->obstacle);
 	if (conf_has_lock_lun(party->conf) && !clconfd_party_failed(party))
@@ -129,7 +129,7 @@ static bool members_answer(const struct clconfd_party *party, const json_t *memb
 
 static int cmcld_check(struct clconfd_party *party, unsigned int i, bool staged)
 {
-	json_auto_t *terms = !staged ? NULL : json_pack(
+	json_auto_t *terms = !staged ? NULL : utf8_pack(
 		"{s:o*}", "only", party->optional >> i & 1 ? NULL : clconfd_party_only(party));
 
 	return clconfd_running_check(party->job, &party->call[i], party->conf, party->kinds, terms);
@@ -240,7 +240,7 @@ static unsigned int present(const struct clconfd_party *party)
 static bool prepare(struct clconfd_party *party, struct clconfd_handover **handover)
 {
 	ipc_job_progress(party->job, "preparing %u nodes", present(party));
-	clconfd_party_ask(party, "prepare", json_pack(
+	clconfd_party_ask(party, "prepare", utf8_pack(
 		"{s:s,s:s,s:I,s:O*}", "id", party->id, "coordinator", party->call[party->self].node,
 		"optional", (json_int_t)party->optional, "powered_off", powered_off(party)));
 	if (!clconfd_party_passed(party))
@@ -261,7 +261,7 @@ static const char *own_outcome(struct clconfd_party *party, const char *sha256)
 
 	clconfd_call_clear(own);
 	own->op = "outcome";
-	own->args = json_pack("{s:s,s:s}", "id", party->id, "sha256", sha256);
+	own->args = utf8_pack("{s:s,s:s}", "id", party->id, "sha256", sha256);
 	clconfd_call_run(clconfd_of(party->job), own);
 	state = json_string_value(json_object_get(own->result, "state"));
 	return !own->error && state ? state : "";
@@ -311,7 +311,7 @@ static json_t *commit_others(struct clconfd_party *party, const json_t *origin)
 	clconfd_party_ask(party, "commit", args);
 	for (unsigned int i = 0; i < party->count; i++)
 		if (i != party->self && party->call[i].error)
-			json_array_append_new(pending, json_string(party->call[i].node));
+			json_array_append_new(pending, utf8_string(party->call[i].node));
 	return pending;
 }
 
@@ -325,12 +325,12 @@ static void reload(struct clconfd_party *party, json_t *notes)
 		if (!party->runs[i])
 			continue;
 		if (!clconfd_running_ask(party->job, call, "reload",
-					 json_pack("{s:I}", "generation",
+					 utf8_pack("{s:I}", "generation",
 						   (json_int_t)party->conf->cluster.generation)))
 			continue;
 		base_str_print(text, sizeof(text), "node %s: cmcld did not load the new "
 			       "configuration: %s", call->node, call->text);
-		json_array_append_new(notes, json_string(text));
+		json_array_append_new(notes, utf8_string(text));
 	}
 }
 
@@ -342,7 +342,7 @@ static void arbiter_tell(const struct clconfd_party *party, json_t *notes)
 
 	if (arbiter &&
 	    clconfd_arbiter_generation(clconfd_of(party->job), party->old, generation) < generation)
-		json_array_append_new(notes, json_sprintf(
+		json_array_append_new(notes, utf8_sprintf(
 			"the %s has not noted this change, so cmruncl --powered-off on an absent "
 			"node could start with the old configuration", arbiter));
 }
@@ -358,14 +358,14 @@ static void retire_one(struct clconfd_party *party, struct clconfd_call *call, j
 	if (!call->error) {
 		clconfd_call_clear(call);
 		call->op = "retire";
-		call->args = json_pack("{s:s}", "cluster_id", id);
+		call->args = utf8_pack("{s:s}", "cluster_id", id);
 		clconfd_call_run(clconfd_of(party->job), call);
 	}
 	if (call->error) {
 		base_str_print(text, sizeof(text), "node %s still has the configuration "
 			       "(%s); remove /etc/tocsin/cmclconfig and "
 			       MEMBER_DISK_FILE " on it", call->node, call->text);
-		json_array_append_new(notes, json_string(text));
+		json_array_append_new(notes, utf8_string(text));
 	}
 	clconfd_call_clear(call);
 }
@@ -432,12 +432,12 @@ void clconfd_install_run(struct ipc_job *job)
 	notes = json_array();
 	if (handover && clconfd_handover_commit(handover, why))
 		json_array_append_new(notes,
-				      json_sprintf("the next start may need all nodes: %s", why));
+				      utf8_sprintf("the next start may need all nodes: %s", why));
 	reload(party, notes);
 	if (party->away || json_array_size(pending))
 		arbiter_tell(party, notes);
 	retire(party, notes);
-	job->result = json_pack("{s:I,s:o,s:o,s:O}", "generation",
+	job->result = utf8_pack("{s:I,s:o,s:o,s:O}", "generation",
 				(json_int_t)party->conf->cluster.generation,
 				"pending", pending, "notes", notes, "away", party->reasons);
 out:
@@ -459,7 +459,7 @@ static bool deputy_agree(struct clconfd_party *party)
 	for (unsigned int i = 0; i < party->count; i++)
 		party->runs[i] &= !(party->away >> i & 1);
 	clconfd_party_ask(party, "deputy",
-			  json_pack("{s:s,s:i}", "id", party->id, "place", (int)party->self));
+			  utf8_pack("{s:s,s:i}", "id", party->id, "place", (int)party->self));
 	return may_run_now(party, true);
 }
 

@@ -49,7 +49,7 @@ void clconfd_lun_verify(const struct clconfd *daemon, const struct conf *conf, j
 	if (reply.error == -ENOMEDIUM && !installed)
 		return;
 	fault_print(&place, &reply, installed, text);
-	json_array_append_new(faults, json_pack("{s:s,s:o}", "severity", installed ? "warning" :
+	json_array_append_new(faults, utf8_pack("{s:s,s:o}", "severity", installed ? "warning" :
 						"error", "text", clconfd_text(text)));
 }
 
@@ -64,7 +64,7 @@ static void look(struct ipc_job *job, const struct conf *conf)
 	else if (lock_ask(&place, op, NULL, &reply) && reply.error != -ENOMEDIUM)
 		ipc_job_fail(job, EIO, "CLUSTER_LOCK_LUN %s: %s", place.path, reply.why);
 	else
-		job->result = json_pack("{s:I,s:I}", "identity", (json_int_t)reply.identity,
+		job->result = utf8_pack("{s:I,s:I}", "identity", (json_int_t)reply.identity,
 					"stamp", (json_int_t)reply.stamp);
 }
 
@@ -115,7 +115,7 @@ static bool ask(struct comparison *all, u16 node, bool stamp)
 		return false;
 	clconfd_call_clear(call);
 	call->op = "lock-lun";
-	call->args = json_pack("{s:s*,s:b}", "id", all->id, "stamp", stamp);
+	call->args = utf8_pack("{s:s*,s:b}", "id", all->id, "stamp", stamp);
 	clconfd_call_run(all->daemon, call);
 	return !call->error;
 }
@@ -199,12 +199,12 @@ json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *con
 		if (away >> i & 1)
 			continue;
 		if (calls[i]->error)
-			json_object_set_new(failed, calls[i]->node, clconfd_text(calls[i]->text));
+			utf8_object_set_new(failed, calls[i]->node, clconfd_text(calls[i]->text));
 		else if (!*all.fault && !knows_stamps(&all, i))
-			json_array_append_new(earlier, json_string(calls[i]->node));
+			json_array_append_new(earlier, utf8_string(calls[i]->node));
 		clconfd_call_clear(calls[i]);
 	}
-	return json_pack("{s:o,s:o,s:o}", "fault", clconfd_text(all.fault), "failed", failed,
+	return utf8_pack("{s:o,s:o,s:o}", "fault", clconfd_text(all.fault), "failed", failed,
 			 "earlier", earlier);
 }
 

@@ -92,7 +92,7 @@ static void failed_leave_out(struct clconfd_party *party)
 			continue;
 		party->away |= 1ULL << i;
 		party->runs[i] = false;
-		json_object_set_new(party->reasons, call->node, clconfd_text(call->text));
+		utf8_object_set_new(party->reasons, call->node, clconfd_text(call->text));
 		clconfd_call_clear(call);
 	}
 }
@@ -219,7 +219,7 @@ static struct membership membership_ask(struct clconfd_party *party)
 			continue;
 		clconfd_call_clear(&party->call[i]);
 		party->call[i].op = "cmcld";
-		party->call[i].args = json_pack("{s:s,s:{}}", "op", "ping", "args");
+		party->call[i].args = utf8_pack("{s:s,s:{}}", "op", "ping", "args");
 		asked[count++] = &party->call[i];
 	}
 	clconfd_call_run_each(clconfd_of(party->job), asked, count);

@@ -50,9 +50,9 @@ void clconfd_resolve_outcome(struct ipc_request *request, json_t *args, void *ar
 		state = daemon->completing ? "active" : "staged";
 	else	/* The asker may drop the change, so a late "prepare" must fail. */
 		clconfd_upload_forget(daemon, id);
-	ipc_reply_result(request, json_pack(
+	ipc_reply_result(request, utf8_pack(
 		"{s:s,s:I,s:o}", "state", state, "generation", (json_int_t)head.generation,
-		"cluster_id", json_sprintf("%016llx", (unsigned long long)head.cluster_id)));
+		"cluster_id", utf8_sprintf("%016llx", (unsigned long long)head.cluster_id)));
 }
 
 static int deputy_note(struct clconfd *daemon, const char *id, u64 deputy)
@@ -179,7 +179,7 @@ static bool job_start(struct clconfd *daemon, void (*run)(struct ipc_job *job),
 
 	if (clconfd_store_staged(daemon, &staged, &data, &job.size))
 		return false;
-	args = json_pack("{s:s,s:s,s:s,s:I,s:I,s:b}", "id", staged.id, "sha256", staged.sha256,
+	args = utf8_pack("{s:s,s:s,s:s,s:I,s:I,s:b}", "id", staged.id, "sha256", staged.sha256,
 			 "coordinator", staged.coordinator, "optional", (json_int_t)staged.optional,
 			 "deputies", (json_int_t)staged.deputies, "members_suffice", 1);
 	job.args = args;

@@ -18,7 +18,7 @@ int clconfd_running_ask(struct ipc_job *job, struct clconfd_call *call, const ch
 	for (;;) {
 		clconfd_call_clear(call);
 		call->op = "cmcld";
-		call->args = json_pack("{s:s,s:O}", "op", op, "args", args);
+		call->args = utf8_pack("{s:s,s:O}", "op", op, "args", args);
 		clconfd_call_run(clconfd_of(job), call);
 		if (call->error != -EAGAIN || base_clock_ns() > until_ns)
 			break;
@@ -38,7 +38,7 @@ bool clconfd_running_member(struct ipc_job *job, struct clconfd_call *call)
 
 static int check(struct ipc_job *job, struct clconfd_call *call, json_t *staged)
 {
-	json_t *args = json_pack("{s:b,s:b}", "check", 1, "staged", staged != NULL);
+	json_t *args = utf8_pack("{s:b,s:b}", "check", 1, "staged", staged != NULL);
 
 	json_object_update(args, staged);
 	return clconfd_running_ask(job, call, "reload", args);

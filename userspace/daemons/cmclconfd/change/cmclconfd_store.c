@@ -123,7 +123,7 @@ int clconfd_store_prepare(struct clconfd *daemon, const struct clconfd_staged *s
 			  const void *data, size_t size)
 {
 	char *file = malloc(STAGED_HEAD_MAX + size);
-	json_t *head = json_pack("{s:s,s:s,s:I,s:s,s:I,s:I}", "id", staged->id, "coordinator",
+	json_t *head = utf8_pack("{s:s,s:s,s:I,s:s,s:I,s:I}", "id", staged->id, "coordinator",
 				 staged->coordinator, "generation",
 				 (json_int_t)staged->generation, "sha256", staged->sha256,
 				 "optional", (json_int_t)staged->optional,

@@ -100,7 +100,7 @@ void clconfd_upload_take(struct ipc_request *request, json_t *args, void *arg)
 	}
 	upload->got += bytes;
 	upload->used_ns = base_clock_ns();
-	ipc_reply_result(request, json_pack("{s:I}", "got", (json_int_t)upload->got));
+	ipc_reply_result(request, utf8_pack("{s:I}", "got", (json_int_t)upload->got));
 }
 
 struct clconfd_upload *clconfd_upload_find(struct clconfd *daemon, struct ipc_request *request,

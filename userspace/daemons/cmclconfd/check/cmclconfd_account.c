@@ -38,7 +38,7 @@ static void table_read(json_t *table, const char *kind, const char *path)
 		base_str_print(account, sizeof(account), "%s %s", kind, strsep(&line, ":"));
 		strsep(&line, ":");
 		if (line && *line >= '1' && *line <= '9' && !json_object_get(table, account))
-			json_object_set_new(table, account, json_integer(strtoll(line, NULL, 10)));
+			utf8_object_set_new(table, account, json_integer(strtoll(line, NULL, 10)));
 	}
 	free(text);
 }
@@ -121,10 +121,10 @@ static void seen_add(const char *package, json_t *local, const struct stat *owne
 	pthread_mutex_lock(&seen_lock);
 	seen = seen ?: json_object();
 	if (!json_object_get(seen, package))
-		json_object_set_new(seen, package, json_object());
+		utf8_object_set_new(seen, package, json_object());
 	json_object_foreach(local, account, id)
 		if (json_integer_value(id) == (*account == 'u' ? owner->st_uid : owner->st_gid))
-			json_object_set_new(json_object_get(seen, package), account, json_null());
+			utf8_object_set_new(json_object_get(seen, package), account, json_null());
 	pthread_mutex_unlock(&seen_lock);
 }
 
@@ -148,16 +148,16 @@ static void processes_examine(const json_t *places)
 
 static void places_add(json_t *places, const struct conf *conf, const struct conf_package *package)
 {
-	json_auto_t *name = json_string(package->name);
+	json_auto_t *name = utf8_string(package->name);
 	const struct conf_item *item = NULL;
 	char cgroup[CONF_NAME_MAX + 8];
 
 	base_str_print(cgroup, sizeof(cgroup), "pkg-%s", package->name);
-	json_object_set(places, cgroup, name);
+	utf8_object_set(places, cgroup, name);
 	while ((item = conf_item_next(conf, package, item, "fs_directory")))
-		json_object_set(places, conf_text(conf, item->value), name);
+		utf8_object_set(places, conf_text(conf, item->value), name);
 	while ((item = conf_item_next(conf, package, item, "service_unit")))
-		json_object_set(places, conf_text(conf, item->value), name);
+		utf8_object_set(places, conf_text(conf, item->value), name);
 }
 
 json_t *clconfd_accounts_used(const struct clconfd_check *check, bool look)
@@ -171,7 +171,7 @@ json_t *clconfd_accounts_used(const struct clconfd_check *check, bool look)
 	while ((package = clconfd_check_next(check, package)))
 		if (clconfd_accounts_matter(check->conf, package)) {
 			places_add(places, check->conf, package);
-			json_object_set_new(all, package->name, json_object());
+			utf8_object_set_new(all, package->name, json_object());
 		}
 	if (look && json_object_size(places))
 		processes_examine(places);
@@ -181,7 +181,7 @@ json_t *clconfd_accounts_used(const struct clconfd_check *check, bool look)
 	pthread_mutex_unlock(&seen_lock);
 	json_array_foreach(check->faults, at, value)
 		if (base_json_is(value, "severity", "account"))
-			json_object_set(json_object_get(all, base_json_text(value, "package")),
+			utf8_object_set(json_object_get(all, base_json_text(value, "package")),
 					base_json_text(value, "text"),
 					json_object_get(value, "id"));
 	return all;
@@ -206,9 +206,9 @@ static void node_compare(const struct clconfd_call *call, const char *package,
 	size_t at;
 
 	json_array_foreach(differences, at, difference)
-		json_array_append_new(json_object_get(call->result, "faults"), json_pack(
+		json_array_append_new(json_object_get(call->result, "faults"), utf8_pack(
 			"{s:s, s:o}", "severity", "warning", "text",
-			json_sprintf("package %s: %s. %s", package,
+			utf8_sprintf("package %s: %s. %s", package,
 				     base_json_text(difference, "why"),
 				     base_json_text(difference, "remedy"))));
 }

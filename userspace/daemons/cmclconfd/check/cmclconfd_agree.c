@@ -156,7 +156,7 @@ static json_t *unknown(const char *package, const struct comparison *comparison)
 			       package);
 	base_str_print(remedy, sizeof(remedy), "If this lasts, see journalctl -t cmclconfd on %s.",
 		       owner);
-	return json_pack("{s:o, s:s}", "why", clconfd_text(why), "remedy", remedy);
+	return utf8_pack("{s:o, s:s}", "why", clconfd_text(why), "remedy", remedy);
 }
 
 /* Return: a new {why, remedy, command} for the first member that does not agree, or NULL. */
@@ -188,7 +188,7 @@ static bool party_is_checked(const struct turn *turn, u16 leader)
 /* @owner: NULL withdraws the agreement. */
 static void tell(const struct clconfd_agree *agree, const char *package, const char *owner)
 {
-	json_auto_t *reply = NULL, *args = json_pack(
+	json_auto_t *reply = NULL, *args = utf8_pack(
 		"{s:s, s:s*, s:I}", "package", package, "node", owner,
 		"seconds", (json_int_t)(owner ? agree->valid_ns / BASE_NS_PER_S : 0));
 	const struct ipc_call call = { .op = "setagreed", .args = args, .timeout_ns = ANSWER_NS };
@@ -217,10 +217,10 @@ static void conclude(struct turn *turn, u16 index, const struct conf_node *owner
 	if (!obstacle) {
 		if (!may_be_outdated(turn, name, comparison))
 			tell(turn->agree, name, owner->name);
-		json_object_set_new(turn->agreed, name, json_string(owner->name));
+		utf8_object_set_new(turn->agreed, name, utf8_string(owner->name));
 	} else if (wants_to_come(turn, index, owner)) {
-		json_object_set_new(obstacle, "owner", json_string(owner->name));
-		json_object_set(turn->waits, name, obstacle);
+		json_object_set_new(obstacle, "owner", utf8_string(owner->name));
+		utf8_object_set(turn->waits, name, obstacle);
 	}
 }
 
@@ -236,12 +236,12 @@ static void owner_compare(struct turn *turn, const struct conf_node *owner)
 	}
 	for (u16 i = 0; i < turn->conf->package_count; i++)
 		if (party_comes[turn->party[i]])
-			json_array_append_new(names, json_string(turn->conf->package[i].name));
+			json_array_append_new(names, utf8_string(turn->conf->package[i].name));
 	if (!json_array_size(names))
 		return;
 	clconfd_call_init(&call, turn->conf, owner);
 	call.op = "standby";
-	call.args = json_pack("{s:O}", "fresh", names);
+	call.args = utf8_pack("{s:O}", "fresh", names);
 	call.open_timeout_ns = call.timeout_ns = ANSWER_NS;
 	clconfd_call_run(turn->agree->daemon, &call);
 	own = clconfd_standby_fresh(turn->agree->daemon, turn->conf, names);

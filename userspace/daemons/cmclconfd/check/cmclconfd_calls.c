@@ -24,8 +24,8 @@ static json_t *call_read(const char *path)
 	base_str_print(name, sizeof(name), "%s", basename(path));
 	package = strsep(&rest, ":");
 	service = strsep(&rest, ":");
-	call = json_pack("{s:s, s:s, s:o}", "package", package, "service", service,
-			 "call", jsontext_string(text));
+	call = utf8_pack("{s:s, s:s, s:o}", "package", package, "service", service,
+			 "call", utf8_string(text));
 	free(text);
 	return call;
 }

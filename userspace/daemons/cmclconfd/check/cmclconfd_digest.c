@@ -29,7 +29,7 @@ static bool path_add(const struct listing *listing, const char *path, bool optio
 {
 	if (assist_path_provided(listing->conf, listing->package, path))
 		return false;
-	json_object_set_new(listing->paths, path, json_boolean(optional));
+	utf8_object_set_new(listing->paths, path, json_boolean(optional));
 	return true;
 }
 
@@ -105,7 +105,7 @@ json_t *clconfd_digest_paths(const struct clconfd *daemon, const struct conf *co
 	const char *path;
 
 	json_object_foreach(paths, path, optional)
-		json_array_append_new(list, json_string(path));
+		json_array_append_new(list, utf8_string(path));
 	return list;
 }
 
@@ -123,7 +123,7 @@ static json_t *digest_of(const char *path, struct stat *st)
 		return NULL;
 	if (!memchr(text, '\0', (size_t)size)) {
 		clconfd_sha256(text, (size_t)size, digest);
-		result = json_stringn(digest, DIGEST_HEX);
+		result = utf8_stringn(digest, DIGEST_HEX);
 	}
 	free(text);
 	return result;
@@ -144,8 +144,8 @@ static void file_add(json_t *scripts, json_t *details, const char *path, bool op
 	if (real && strncmp(real, CONF_DIR_LIB "/", strlen(CONF_DIR_LIB "/")))
 		digest = digest_of(path, &st);
 	if (digest) {
-		json_object_set_new(scripts, path, digest);
-		json_object_set_new(details, path, json_pack(
+		utf8_object_set_new(scripts, path, digest);
+		utf8_object_set_new(details, path, utf8_pack(
 			"{s:I, s:I, s:s*, s:o*}", "mtime_ms", ms_of(&st.st_mtim),
 			"ctime_ms", ms_of(&st.st_ctim), "target", strcmp(real, path) ? real : NULL,
 			"optional", optional ? json_true() : NULL));

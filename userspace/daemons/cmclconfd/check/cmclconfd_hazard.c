@@ -9,7 +9,7 @@
 void clconfd_hazard_mark(json_t *faults, const char *owner)
 {
 	json_object_set_new(json_array_get(faults, json_array_size(faults) - 1), "hazard",
-			    json_string(owner));
+			    utf8_string(owner));
 }
 
 /* In a sticky directory, such as /tmp, only its owner can replace a file. */
@@ -40,6 +40,6 @@ void clconfd_hazard_program(json_t *faults, const char *owner, const char *subje
 	base_str_print(text, sizeof(text), "%s %s can be changed by every user, and runs as root; "
 		       "run chmod o-w %s", subject, path,
 		       base_shell_word(part, word, sizeof(word)));
-	json_array_append_new(faults, json_pack("{s:s, s:o, s:s}", "severity", "warning", "text",
+	json_array_append_new(faults, utf8_pack("{s:s, s:o, s:s}", "severity", "warning", "text",
 						clconfd_text(text), "hazard", owner));
 }

@@ -47,7 +47,7 @@ void clconfd_promotion_check(const struct conf *conf, const struct conf_package 
 	if (child_exec(&child, argv, env) == EXIT_LACKS && child.output && *child.output) {
 		base_str_print(text, sizeof(text), "package %s: %s", primary->name,
 			       base_str_trim(child.output));
-		json_array_append_new(faults, json_pack("{s:s, s:o}", "severity", "error", "text",
+		json_array_append_new(faults, utf8_pack("{s:s, s:o}", "severity", "error", "text",
 							clconfd_text(text)));
 	}
 	free(child.output);

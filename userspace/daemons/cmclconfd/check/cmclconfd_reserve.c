@@ -84,12 +84,12 @@ static void reservation_note(const struct check *check, const struct conf_item *
 	else if (reply && !names_disks(item) && lies_on_named(check, item))
 		return;
 	if (!json_is_false(json_object_get(check->confirmed, name)))
-		json_object_set_new(check->confirmed, name, json_boolean(
+		utf8_object_set_new(check->confirmed, name, json_boolean(
 			!strcmp(word, "yes") &&
 			base_json_int(reply, "confirmed") == base_json_int(reply, "reservable")));
 	if (!strcmp(word, "no") || !json_object_get(check->reservations, name) ||
 	    base_json_is(check->reservations, name, "yes"))
-		json_object_set_new(check->reservations, name, json_string(word));
+		utf8_object_set_new(check->reservations, name, utf8_string(word));
 }
 
 static u64 setting_ms(const struct check *check, const char *keyword, u64 usual_ms)
@@ -117,7 +117,7 @@ static void examine(struct check *check, const struct conf_item *item)
 			(check->package->node_count > 1 || !strcmp(keyword, "pv"));
 	struct ipc_call call = {
 		.op = "examine", .timeout_ns = ANSWER_NS,
-		.args = json_pack("{s:s,s:s,s:b,s:b,s:b,s:I}", "keyword", keyword, "name", name,
+		.args = utf8_pack("{s:s,s:s,s:b,s:b,s:b,s:I}", "keyword", keyword, "name", name,
 				  "reserves", reserves, "alone", has_only_file_systems(check),
 				  "isolates", check->conf->cluster.isolation_timeout_ns != 0,
 				  "wait_s", wait_s(check)),
@@ -189,7 +189,7 @@ void clconfd_reserve(const struct clconfd_check *asked)
 json_t *clconfd_reservations(const struct clconfd *daemon, const struct conf *conf)
 {
 	json_auto_t *faults = json_array();
-	json_t *facts = json_pack("{s:{},s:{}}", "reservations", "confirmed");
+	json_t *facts = utf8_pack("{s:{},s:{}}", "reservations", "confirmed");
 	const struct clconfd_check asked = {
 		.daemon = daemon, .conf = conf, .parts = CLCONFD_DISK_ADVICE, .faults = faults,
 	};

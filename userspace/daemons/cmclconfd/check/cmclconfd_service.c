@@ -43,7 +43,7 @@ static void account_note(const struct assist_package *package, char *line, json_
 {
 	json_int_t id = strtoll(strsep(&line, " "), NULL, 10);
 
-	json_array_append_new(faults, json_pack("{s:s, s:s, s:s, s:I}", "severity", "account",
+	json_array_append_new(faults, utf8_pack("{s:s, s:s, s:s, s:I}", "severity", "account",
 						"package", package->name, "text", line, "id", id));
 }
 
@@ -80,7 +80,7 @@ static void check(const struct assist_package *package, u16 word, bool depends, 
 			clconfd_hazard_mark(faults, package->name);
 		if (line && !strcmp(severity, "unready"))
 			json_object_update_new(json_array_get(faults, json_array_size(faults) - 1),
-					       json_pack("{s:b,s:b}", "no_takeover", true,
+					       utf8_pack("{s:b,s:b}", "no_takeover", true,
 							 "no_move", true));
 	}
 	free(child.output);
@@ -108,7 +108,7 @@ static const char *unique_get(void *arg, const char *agent)
 		assist_helper_path(helper, sizeof(helper));
 		/* check() reports an agent that this node needs and cannot ask. */
 		child_exec(&child, argv, NULL);
-		json_object_set_new(arg, agent, json_string_nocheck(child.output ?: ""));
+		utf8_object_set_new(arg, agent, json_string_nocheck(child.output ?: ""));
 		free(child.output);
 	}
 	return base_json_text(arg, agent);
@@ -129,7 +129,7 @@ void clconfd_twins(const struct clconfd *daemon, const struct conf *conf,
 			const char *agent = conf_text(conf, item->value);
 			bool again = json_object_get(agents, agent);
 
-			json_object_set_new(agents, agent, json_boolean(again));
+			utf8_object_set_new(agents, agent, json_boolean(again));
 			repeated |= again;
 			affected |= !scope || scope->package[i];
 		}

@@ -57,9 +57,9 @@ static void member_take(struct sharing *sharing, const char *head, const char *m
 	json_int_t other = json_integer_value(taken);
 
 	if (!taken && part) {
-		json_object_set_new(sharing->parts, member, json_integer(own));
+		utf8_object_set_new(sharing->parts, member, json_integer(own));
 	} else if (!taken) {
-		json_object_set_new(sharing->owners, member, json_integer(own));
+		utf8_object_set_new(sharing->owners, member, json_integer(own));
 		run_check(sharing, (u16)own, head, member);
 	} else if (other != own && (!scope || scope->package[own] || scope->package[other])) {
 		report(sharing->faults, !part, "package %s: %s starts %s, which package %s has, "
@@ -108,7 +108,7 @@ void clconfd_shared_units(const struct conf *conf, const struct clconfd_scope *s
 		while ((item = conf_item_next(conf, &conf->package[i], item, "service_unit"))) {
 			const char *unit = conf_text(conf, item->value);
 
-			json_object_set_new(sharing.owners, unit, json_integer(i));
+			utf8_object_set_new(sharing.owners, unit, json_integer(i));
 			run_check(&sharing, i, unit, unit);
 			affected |= !scope || scope->package[i];
 		}

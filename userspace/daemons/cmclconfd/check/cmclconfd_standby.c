@@ -90,7 +90,7 @@ static void publish(const char *package, json_t *findings)
 		json_decref(shared.local_accounts);
 		shared.local_accounts = local;
 	}
-	json_object_set_new(shared.findings, package, findings);
+	utf8_object_set_new(shared.findings, package, findings);
 	pthread_mutex_unlock(&shared.lock);
 	if (*now && strcmp(before, now))
 		base_log(BASE_LOG_WARNING, "Package %s could not start on this node; cmviewcl -v "
@@ -135,12 +135,12 @@ json_t *clconfd_standby_fresh(const struct clconfd *daemon, const struct conf *c
 		if (!findings)
 			continue;
 		clconfd_digest_add(findings, daemon, conf, package);
-		json_object_set_new(packages, name, findings);
+		utf8_object_set_new(packages, name, findings);
 	}
 	pthread_mutex_lock(&shared.lock);
 	local = json_deep_copy(shared.local_accounts);
 	pthread_mutex_unlock(&shared.lock);
-	return json_pack("{s:o, s:o*}", "packages", packages, "local_accounts", local);
+	return utf8_pack("{s:o, s:o*}", "packages", packages, "local_accounts", local);
 }
 
 static void run_fresh(struct ipc_job *job)
@@ -166,7 +166,7 @@ void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
 	}
 	rolling = json_load_file(clconfd_run(arg, "rolling.summary"), 0, NULL);
 	pthread_mutex_lock(&shared.lock);
-	answer = json_pack("{s:b, s:o, s:s*, s:o*}", "complete", shared.complete, "packages",
+	answer = utf8_pack("{s:b, s:o, s:s*, s:o*}", "complete", shared.complete, "packages",
 			   json_deep_copy(shared.findings) ?: json_object(),
 			   "installed", clconfd_installed_version(), "rolling", rolling);
 	json_object_set_new(answer, "local_accounts", json_deep_copy(shared.local_accounts));
@@ -199,10 +199,10 @@ static json_t *files_to_watch(const struct standby *standby, const struct conf_p
 	json_t *files = clconfd_digest_paths(standby->daemon, standby->conf, package);
 
 	if (conf_item_next(standby->conf, package, NULL, "service_unit"))
-		json_array_append_new(files, json_string(ENABLED_UNITS));
+		json_array_append_new(files, utf8_string(ENABLED_UNITS));
 	if (clconfd_accounts_matter(standby->conf, package)) {
-		json_array_append_new(files, json_string("/etc/passwd"));
-		json_array_append_new(files, json_string("/etc/group"));
+		json_array_append_new(files, utf8_string("/etc/passwd"));
+		json_array_append_new(files, utf8_string("/etc/group"));
 	}
 	clconfd_guest_definitions_add(files, standby->conf, package);
 	return files;
@@ -232,7 +232,7 @@ static void plans_update(struct standby *standby)
 		json_object_set_new(plan, "files", files_to_watch(standby, package));
 		json_object_set_new(plan, "accounts",
 				    json_boolean(clconfd_accounts_matter(standby->conf, package)));
-		json_object_set_new(plans, package->name, plan);
+		utf8_object_set_new(plans, package->name, plan);
 	}
 	json_decref(standby->plans);
 	standby->plans = plans;
@@ -344,7 +344,7 @@ static bool check_if_due(struct standby *standby, const char *name, json_t *plan
 		json_decref(findings);
 		return true;
 	}
-	json_object_update_new(plan, json_pack(
+	json_object_update_new(plan, utf8_pack(
 		"{s:I, s:b, s:b, s:b, s:I}", "stamp", stamp, "here", place == PLACE_HERE,
 		"failed", failed, "untold", true,
 		"due_ns", due_ns(standby, cpu_ns() - begin_ns, failed)));
@@ -379,7 +379,7 @@ static void files_compare(struct standby *standby, u64 pause_ns)
 	const char *name;
 
 	json_object_foreach(standby->plans, name, plan)
-		json_object_set_new(checked, name, json_boolean(json_object_get(plan, "due_ns") &&
+		utf8_object_set_new(checked, name, json_boolean(json_object_get(plan, "due_ns") &&
 							       !base_json_flag(plan, "untold")));
 	if (standby->has_choice && conf_load(standby))
 		waits = clconfd_agree_turn(&(struct clconfd_agree){

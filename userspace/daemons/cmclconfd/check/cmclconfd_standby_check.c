@@ -55,7 +55,7 @@ static json_t *summary_of(const struct conf_package *package, const json_t *faul
 			first = base_json_text(fault, "text");
 	if (first && !strncmp(first, prefix, strlen(prefix)))
 		first += strlen(prefix);
-	return json_pack("{s:i, s:s*}", "errors", count, "error", first);
+	return utf8_pack("{s:i, s:s*}", "errors", count, "error", first);
 }
 
 json_t *clconfd_standby_check(const struct clconfd *daemon, const struct conf *conf,
@@ -82,7 +82,7 @@ json_t *clconfd_standby_check(const struct clconfd *daemon, const struct conf *c
 
 bool clconfd_standby_tell(const struct clconfd *daemon, const char *package, bool ready)
 {
-	json_auto_t *args = json_pack("{s:s, s:b}", "package", package, "ready", ready);
+	json_auto_t *args = utf8_pack("{s:s, s:b}", "package", package, "ready", ready);
 	const struct ipc_call call = { .op = "setready", .args = args, .timeout_ns = TELL_NS };
 	json_auto_t *reply = NULL;
 	int err = ipc_call_path(clconfd_run(daemon, "cmcld.sock"), &call, &reply);

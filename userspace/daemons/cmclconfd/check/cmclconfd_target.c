@@ -16,7 +16,7 @@ static void warnings_raise(json_t *faults)
 
 	json_array_foreach(faults, at, fault)
 		if (base_json_flag(fault, "no_move"))
-			json_object_set_new(fault, "severity", json_string("error"));
+			json_object_set_new(fault, "severity", utf8_string("error"));
 }
 
 static void run_target(struct ipc_job *job)
@@ -46,7 +46,7 @@ static void run_target(struct ipc_job *job)
 	}
 	/* The node stays ready: after a failure it is better than no primary. */
 	clconfd_promotion_check(conf, package, faults);
-	job->result = json_pack("{s:o}", "faults", clconfd_verify_told(faults));
+	job->result = utf8_pack("{s:o}", "faults", clconfd_verify_told(faults));
 	free(conf);
 }
 

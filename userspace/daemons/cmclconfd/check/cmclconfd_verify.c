@@ -38,7 +38,7 @@ void clconfd_fault_add(json_t *faults, const char *severity, const char *format,
 
 	vsnprintf(text, sizeof(text), format, args);
 	/* Cut within a letter, or what a script printed: no fault may be lost by that. */
-	json_array_append_new(faults, json_pack("{s:s,s:o}", "severity", severity, "text",
+	json_array_append_new(faults, utf8_pack("{s:s,s:o}", "severity", severity, "text",
 						clconfd_text(text)));
 }
 
@@ -176,7 +176,7 @@ static void check_program(struct verify *verify, const char *owner, const char *
 	int fault, err;
 
 	if (verify->programs) {
-		json_array_append_new(verify->programs, json_string(path));
+		json_array_append_new(verify->programs, utf8_string(path));
 		return;
 	}
 	if (check_place(verify, owner, keyword, path))
@@ -210,7 +210,7 @@ static void check_command(struct verify *verify, const char *owner, const char *
 		return;
 	base_str_print(subject, sizeof(subject), "%s: %s", owner, keyword);
 	if (verify->programs)
-		json_array_append_new(verify->programs, json_string(path));
+		json_array_append_new(verify->programs, utf8_string(path));
 	else if (!verify->package || !assist_path_provided(verify->conf, verify->package, path))
 		clconfd_hazard_program(verify->faults, hazard_owner(verify, keyword), subject,
 				       path);
@@ -468,7 +468,7 @@ static void tell(json_t *told, json_t *faults, const char *severity)
 	if (count <= FAULTS_TOLD)
 		return;
 	base_str_print(text, sizeof(text), "... and %u more of this kind", count - FAULTS_TOLD);
-	json_array_append_new(told, json_pack("{s:s,s:s}", "severity", severity, "text", text));
+	json_array_append_new(told, utf8_pack("{s:s,s:s}", "severity", severity, "text", text));
 }
 
 json_t *clconfd_verify_told(json_t *faults)

@@ -73,7 +73,7 @@ static void add_alignment(json_t *answer, const json_t *report)
 		json_int_t at_ns = base_json_int(peer, "acknowledged_ns");
 
 		if (at_ns)
-			json_object_set_new(acknowledged, base_json_text_or(peer, "name", NULL),
+			utf8_object_set_new(acknowledged, base_json_text_or(peer, "name", NULL),
 					    json_integer((at_ns + offset_ns) / 1000));
 	}
 	json_object_set_new(answer, "acknowledged_us", acknowledged);
@@ -97,12 +97,12 @@ json_t *clconfd_crash_answer(const char *file, json_t *report)
 
 	json_array_foreach(all, i, event)
 		if (base_json_flag(event, "important"))
-			json_array_append_new(events, json_pack(
+			json_array_append_new(events, utf8_pack(
 				"{s:I,s:O}",
 				"time_us", (base_json_int(event, "t_ns") + offset_ns) / 1000,
 				"text", json_object_get(event, "text")));
 	if (verdict)
-		answer = json_pack("{s:s,s:s,s:O,s:O,s:I,s:O}", "file", file, "verdict", verdict,
+		answer = utf8_pack("{s:s,s:s,s:O,s:O,s:I,s:O}", "file", file, "verdict", verdict,
 				   "verdict_code", json_object_get(report, "verdict_code"),
 				   "doubt", json_object_get(report, "doubt"),
 				   "time_us", (base_json_int(report, "at_ns") + offset_ns) / 1000,

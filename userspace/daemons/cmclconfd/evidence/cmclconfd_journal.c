@@ -97,7 +97,7 @@ static void take_key(json_t *fields, const char *name, size_t length, json_t *va
 	for (i = 0; i < length && i < sizeof(key) - 1; i++)
 		key[i] = (char)tolower((unsigned char)name[i]);
 	key[i] = '\0';
-	json_object_set_new(fields, key, value);
+	utf8_object_set_new(fields, key, value);
 }
 
 static void take_field(json_t *event, json_t *fields, const char *data, size_t size)
@@ -124,16 +124,16 @@ static void take_field(json_t *event, json_t *fields, const char *data, size_t s
 			continue;
 		if (known[i].number) {
 			base_str_print(number, sizeof(number), "%.*s", (int)length, equals + 1);
-			json_object_set_new(event, known[i].name,
+			utf8_object_set_new(event, known[i].name,
 					    json_integer(strtoll(number, NULL, 10)));
 		} else {
-			json_object_set_new(event, known[i].name, json_stringn(equals + 1, length));
+			utf8_object_set_new(event, known[i].name, utf8_stringn(equals + 1, length));
 		}
 		return;
 	}
 	if (name > strlen(ours) && !memcmp(data, ours, strlen(ours)))
 		take_key(fields, data + strlen(ours), name - strlen(ours),
-			 json_stringn(equals + 1, length));
+			 utf8_stringn(equals + 1, length));
 }
 
 /* When it was written, not when journald took it. */
@@ -170,16 +170,16 @@ static json_t *field_json(sd_journal *journal, const char *name)
 	if (sd_journal_get_data(journal, name, &data, &size) < 0 || size < skipped)
 		return NULL;
 	size -= skipped;
-	return json_stringn((const char *)data + skipped,
+	return utf8_stringn((const char *)data + skipped,
 			    size < FIELD_BYTES_MAX ? size : FIELD_BYTES_MAX);
 }
 
 /* An application may give its entries any field, so none but these is taken. */
 static json_t *unit_entry_json(sd_journal *journal, u64 taken_us)
 {
-	return json_pack("{s:I,s:o,s:o}", "time_us", (json_int_t)taken_us,
-			 "program", field_json(journal, "SYSLOG_IDENTIFIER") ?: json_string("unit"),
-			 "text", field_json(journal, "MESSAGE") ?: json_string(""));
+	return utf8_pack("{s:I,s:o,s:o}", "time_us", (json_int_t)taken_us,
+			 "program", field_json(journal, "SYSLOG_IDENTIFIER") ?: utf8_string("unit"),
+			 "text", field_json(journal, "MESSAGE") ?: utf8_string(""));
 }
 
 /* Each is one step further: back in time, or on from a cursor. */
@@ -244,7 +244,7 @@ static int read_matches(struct reading *reading, const char *after)
 /* Of the newest line of all, so that the next question goes on from there. */
 static json_t *newest_cursor(struct reading *reading, const char *after)
 {
-	json_t *answer = json_string(after ? after : "");
+	json_t *answer = utf8_string(after ? after : "");
 	char *cursor;
 
 	if (!reading->cut || !after || !*after) {
@@ -255,7 +255,7 @@ static json_t *newest_cursor(struct reading *reading, const char *after)
 	if (sd_journal_get_cursor(reading->journal, &cursor) < 0)
 		return answer;
 	json_decref(answer);
-	answer = json_string(cursor);
+	answer = utf8_string(cursor);
 	free(cursor);
 	return answer;
 }
@@ -293,7 +293,7 @@ int clconfd_journal_units_read(const char *directory, const json_t *units, const
 	if (err >= 0)
 		err = read_matches(&reading, after);
 	if (err >= 0)
-		*answer = json_pack("{s:O,s:b,s:o}", "events", reading.events, "cut", reading.cut,
+		*answer = utf8_pack("{s:O,s:b,s:o}", "events", reading.events, "cut", reading.cut,
 				    "cursor", newest_cursor(&reading, after));
 	json_decref(reading.events);
 	sd_journal_close(reading.journal);

@@ -23,7 +23,7 @@ json_t *clconfd_level_json(const struct clconfd *daemon)
 	json_t *levels = json_object();
 
 	for (int i = 0; i < count; i++)
-		json_object_set_new(levels, level[i].program, json_pack(
+		utf8_object_set_new(levels, level[i].program, utf8_pack(
 			"{s:s,s:I}", "level", base_level_name(level[i].level), "until",
 			(json_int_t)level[i].until));
 	return levels;
@@ -61,6 +61,6 @@ void clconfd_level(struct ipc_request *request, json_t *args, void *arg)
 		ipc_reply_error(request, -err, "%s: %s", clconfd_run(daemon, "log-levels"),
 				strerror(-err));
 	else
-		ipc_reply_result(request, json_pack("{s:s,s:o}", "node", daemon->options.node,
+		ipc_reply_result(request, utf8_pack("{s:s,s:o}", "node", daemon->options.node,
 						    "levels", clconfd_level_json(daemon)));
 }

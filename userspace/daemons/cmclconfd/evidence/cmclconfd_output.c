@@ -46,13 +46,13 @@ struct reading {
 static json_t *units_of(const struct conf *conf, const struct conf_package *package)
 {
 	struct child_run child = { .timeout_ns = MEMBERS_NS, .output_max = 1 << 20 };
-	json_auto_t *heads = json_string("");
+	json_auto_t *heads = utf8_string("");
 	const struct conf_item *item = NULL;
 	json_t *units = json_object();
 	char helper[BASE_PATH_MAX], *rest, *line;
 
 	while ((item = conf_item_next(conf, package, item, "service_unit"))) {
-		json_t *more = json_sprintf("%s %s", json_string_value(heads) ?: "",
+		json_t *more = utf8_sprintf("%s %s", json_string_value(heads) ?: "",
 					    conf_text(conf, item->value));
 
 		json_decref(heads);
@@ -75,7 +75,7 @@ static json_t *units_of(const struct conf *conf, const struct conf_package *pack
 
 static int journal_read(struct reading *reading, const char *directory, const char *after)
 {
-	json_auto_t *args = json_pack("{s:O*,s:I,s:s}", "since",
+	json_auto_t *args = utf8_pack("{s:O*,s:I,s:s}", "since",
 				      json_object_get(reading->args, "since"),
 				      "limit", (json_int_t)reading->limit, "after", after);
 	int err;
@@ -232,8 +232,8 @@ static void answer(struct ipc_job *job, struct reading *reading)
 		return;
 	}
 	json_array_extend(lines, json_object_get(reading->journal, "events"));
-	job->result = json_pack("{s:O,s:b,s:o}", "events", lines, "cut", reading->cut, "cursor",
-				json_sprintf("%" PRIu64 " %" PRIu64 " %s", reading->inode,
+	job->result = utf8_pack("{s:O,s:b,s:o}", "events", lines, "cut", reading->cut, "cursor",
+				utf8_sprintf("%" PRIu64 " %" PRIu64 " %s", reading->inode,
 					     reading->offset,
 					     base_json_text(reading->journal, "cursor")));
 }

@@ -52,7 +52,7 @@ void clconfd_quotes_restore(const struct clconfd *daemon, json_t *events)
 
 	json_array_foreach(events, at, event)
 		if (redact_event_key(event) && strstr(base_json_text(event, "text"), EVENT_HIDDEN))
-			json_object_set(wanted, id_of((u64)base_json_int(event, "t_ns"),
+			utf8_object_set(wanted, id_of((u64)base_json_int(event, "t_ns"),
 						      base_json_text(event, "what"), id), event);
 	base_str_print(disk, sizeof(disk), "%s", daemon->options.disk);
 	spool_search(daemon->options.run, wanted);

@@ -32,10 +32,10 @@ static json_t *hosts_of(const struct conf_node *node)
 	for (u8 i = 0; i < node->interface_count; i++) {
 		for (u8 j = 0; j < node->interface[i].address_count; j++) {
 			conf_address_print(&node->interface[i].address[j].address, address);
-			json_array_append_new(hosts, json_string(address));
+			json_array_append_new(hosts, utf8_string(address));
 		}
 	}
-	json_array_append_new(hosts, json_string(node->name));
+	json_array_append_new(hosts, utf8_string(node->name));
 	return hosts;
 }
 
@@ -71,7 +71,7 @@ json_t *clconfd_certificate_examine(const char *pem, const struct conf_node *nod
 		bool made = !strncmp(pem, CERTIFICATE_MARK, strlen(CERTIFICATE_MARK)) &&
 			    gnutls_x509_crt_check_issuer(crt, crt);
 
-		facts = json_pack("{s:I, s:b, s:o*}",
+		facts = utf8_pack("{s:I, s:b, s:o*}",
 				  "until", (json_int_t)gnutls_x509_crt_get_expiration_time(crt),
 				  "made", made, "lacks", missing_host(crt, node, made));
 	}

@@ -24,7 +24,7 @@ static json_t *own_clock(void)
 	sd_id128_t boot = SD_ID128_NULL;
 
 	sd_id128_get_boot(&boot);
-	return json_pack("{s:s,s:I}", "boot", sd_id128_to_string(boot, text),
+	return utf8_pack("{s:s,s:I}", "boot", sd_id128_to_string(boot, text),
 			 "clock_ns", (json_int_t)base_clock_ns());
 }
 
@@ -99,7 +99,7 @@ static void run_clocks(struct ipc_job *job)
 		base_pool_each(count, CONF_NODES_MAX, read_one, round);
 	}
 	for (size_t i = 0; i < count; i++)
-		json_object_set_new(job->result, round->call[i].node, round->call[i].result);
+		utf8_object_set_new(job->result, round->call[i].node, round->call[i].result);
 	free(round);
 }
 

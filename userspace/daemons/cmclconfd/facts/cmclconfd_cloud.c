@@ -69,7 +69,7 @@ static json_t *netconfig_interfaces(const char *root, const char *package)
 
 		clconfd_value_of(clconfd_slurp("%s", path), "CLOUD_NETCONFIG_MANAGE", value);
 		if (!strncmp(value + strspn(value, "'\""), "yes", strlen("yes")))
-			json_array_append_new(names, json_string(path + strlen(pattern) - 1));
+			json_array_append_new(names, utf8_string(path + strlen(pattern) - 1));
 	}
 	globfree(&found);
 	if (json_array_size(names) && netconfig_is_harmless(package))
@@ -96,12 +96,12 @@ static bool cloud_setup_runs(void)
 json_t *clconfd_cloud_settings(const char *root, const char *cloud)
 {
 	if (!strcmp(cloud, "azure"))
-		return json_pack("{s:o,s:o*}",
+		return utf8_pack("{s:o,s:o*}",
 			"netconfig", netconfig_interfaces(root, "cloud-netconfig-azure"),
 			"tcp_timestamps", clconfd_number_of(
 				clconfd_slurp("%s/proc/sys/net/ipv4/tcp_timestamps", root)));
 	if (!strcmp(cloud, "aws"))
-		return json_pack("{s:o,s:b}",
+		return utf8_pack("{s:o,s:b}",
 			"netconfig", netconfig_interfaces(root, "cloud-netconfig-ec2"),
 			"nm_cloud_setup", cloud_setup_runs());
 	return json_object();

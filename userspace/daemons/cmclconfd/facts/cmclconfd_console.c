@@ -64,7 +64,7 @@ static json_t *ports_of(const char *root, char *table)
 
 	while ((line = strsep(&table, "\n")))
 		if (sscanf(line, "%31s %*s (%15[^)]", name, flags) == 2 && is_serial(name))
-			json_array_append_new(ports, json_pack("{s:s,s:o*,s:b}", "name", name,
+			json_array_append_new(ports, utf8_pack("{s:s,s:o*,s:b}", "name", name,
 					      "baud", baud_of(root, name),
 					      "threaded", realtime || strchr(flags, 'N')));
 	return ports;
@@ -75,7 +75,7 @@ static json_t *hypervisor(void)
 	static const char *const argv[] = { "systemd-detect-virt", "--vm", NULL };
 	char said[CLCONFD_SAID_MAX];
 
-	return clconfd_exec(argv, NULL, PROGRAM_NS, said) ? NULL : json_string(said);
+	return clconfd_exec(argv, NULL, PROGRAM_NS, said) ? NULL : utf8_string(said);
 }
 
 json_t *clconfd_console(const char *root)
@@ -87,7 +87,7 @@ json_t *clconfd_console(const char *root)
 		return NULL;
 	ports = ports_of(root, table);
 	free(table);
-	return json_pack("{s:o*,s:o*,s:b,s:o}",
+	return utf8_pack("{s:o*,s:o*,s:b,s:o}",
 		"hypervisor", json_array_size(ports) ? hypervisor() : NULL,
 		"level", clconfd_number_of(clconfd_slurp("%s/proc/sys/kernel/printk", root)),
 		"ignore_level", file_has(root, IGNORE_LEVEL, "Y"),

@@ -23,7 +23,7 @@ static json_t *describe(const struct scsi_disk *disk)
 	struct scsi_label label;
 
 	scsi_disk_label("/sys", disk, &label);
-	return json_pack("{s:o,s:o,s:o,s:I}", "device", device_of(disk), "serial",
+	return utf8_pack("{s:o,s:o,s:o,s:I}", "device", device_of(disk), "serial",
 			 clconfd_text(label.serial), "wwn", clconfd_text(label.wwn), "size",
 			 (json_int_t)label.bytes);
 }
@@ -40,7 +40,7 @@ void clconfd_disks_run(struct ipc_job *job)
 	/* Without the directory there are none. */
 	if (count < 0 && count != -ENOENT)
 		ipc_job_fail(job, count, "disks: %s", strerror(-count));
-	job->result = json_pack("{s:o}", "disks", list);
+	job->result = utf8_pack("{s:o}", "disks", list);
 }
 
 /* ---- volume groups ---- */
@@ -80,7 +80,7 @@ void clconfd_groups_run(struct ipc_job *job)
 	for (unsigned int i = 0; i < vgs.count; i++) {
 		const struct lvm_vg *vg = &vgs.vg[i];
 
-		json_array_append_new(list, json_pack("{s:o,s:o,s:I,s:o,s:o,s:i,s:o}",
+		json_array_append_new(list, utf8_pack("{s:o,s:o,s:I,s:o,s:o,s:i,s:o}",
 			"name", clconfd_text(vg->name), "uuid", clconfd_text(vg->uuid),
 			"size", (json_int_t)vg->bytes, "system_id", clconfd_text(vg->system_id),
 			"tags", tags_of(vg), "missing", (int)vg->missing,
@@ -89,7 +89,7 @@ void clconfd_groups_run(struct ipc_job *job)
 	/* A host without LVM has no groups. */
 	if (err && err != -ENOPKG)
 		ipc_job_fail(job, err, "LVM: %s", lvm.said[0] ? lvm.said : strerror(-err));
-	job->result = json_pack("{s:o}", "volume_groups", list);
+	job->result = utf8_pack("{s:o}", "volume_groups", list);
 	lvm_vgs_free(&vgs);
 	free(disks);
 }

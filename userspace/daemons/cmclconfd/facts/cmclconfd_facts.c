@@ -56,7 +56,7 @@ json_t *clconfd_state(const struct clconfd *daemon)
 	if (clconfd_store_current(daemon, NULL, &head, &reason) >= 0)
 		name = cluster_name(daemon, &head);
 	base_str_print(id, sizeof(id), "%016llx", (unsigned long long)head.cluster_id);
-	state = json_pack("{s:s,s:s,s:s,s:s,s:I,s:b}", "node", daemon->options.node,
+	state = utf8_pack("{s:s,s:s,s:s,s:s,s:I,s:b}", "node", daemon->options.node,
 			  "version", TOCSIN_VERSION, "cluster", name,
 			  "cluster_id", id, "generation", (json_int_t)head.generation,
 			  "cmcld", clconfd_cmcld_runs(daemon));
@@ -72,7 +72,7 @@ static json_t *find_interface(json_t *list, const char *name)
 
 	if (item)
 		return item;
-	item = json_pack("{s:s,s:[]}", "name", name, "addresses");
+	item = utf8_pack("{s:s,s:[]}", "name", name, "addresses");
 	json_array_append_new(list, item);
 	return item;
 }
@@ -97,7 +97,7 @@ static void add_address(json_t *interface, const struct ifaddrs *entry)
 		prefix++;
 	inet_ntop(six ? AF_INET6 : AF_INET, host, text, sizeof(text));
 	json_array_append_new(json_object_get(interface, "addresses"),
-			      json_pack("{s:s,s:i}", "address", text, "prefix", prefix));
+			      utf8_pack("{s:s,s:i}", "address", text, "prefix", prefix));
 }
 
 static void add_link(json_t *interface, const struct ifaddrs *entry)
@@ -109,7 +109,7 @@ static void add_link(json_t *interface, const struct ifaddrs *entry)
 	json_object_set_new(interface, "link", json_boolean(entry->ifa_flags & IFF_RUNNING));
 	if (link->sll_halen == 6) {
 		base_hex_write(mac, link->sll_addr, 6);
-		json_object_set_new(interface, "mac", json_string(mac));
+		json_object_set_new(interface, "mac", utf8_string(mac));
 	}
 }
 
@@ -171,12 +171,12 @@ static void run_interfaces(struct ipc_job *job)
 {
 	json_t *interfaces = clconfd_interfaces();
 
-	job->result = json_pack("{s:o}", "interfaces", interfaces ? interfaces : json_array());
+	job->result = utf8_pack("{s:o}", "interfaces", interfaces ? interfaces : json_array());
 }
 
 static void run_tapes(struct ipc_job *job)
 {
-	job->result = json_pack("{s:o}", "tapes", clconfd_tapes_gather());
+	job->result = utf8_pack("{s:o}", "tapes", clconfd_tapes_gather());
 }
 
 static void run_machine(struct ipc_job *job)
@@ -184,9 +184,9 @@ static void run_machine(struct ipc_job *job)
 	struct utsname kernel;
 	struct sysinfo info;
 
-	job->result = json_pack("{s:I}", "cpus", (json_int_t)sysconf(_SC_NPROCESSORS_ONLN));
+	job->result = utf8_pack("{s:I}", "cpus", (json_int_t)sysconf(_SC_NPROCESSORS_ONLN));
 	if (!uname(&kernel))
-		json_object_set_new(job->result, "kernel", json_string(kernel.release));
+		json_object_set_new(job->result, "kernel", utf8_string(kernel.release));
 	if (!sysinfo(&info))
 		json_object_set_new(job->result, "memory", json_integer(
 			(json_int_t)((u64)info.totalram * info.mem_unit >> 20)));

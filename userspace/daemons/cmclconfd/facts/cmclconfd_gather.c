@@ -47,10 +47,10 @@ static void add(json_t *facts, const struct source *source, const struct ipc_job
 	u64 since_ns = source->started_ns ? base_clock_ns() - source->started_ns : 0;
 
 	if (!job)
-		add_to(facts, "late", json_pack("{s:s,s:I}", "name", name, "hangs_s",
+		add_to(facts, "late", utf8_pack("{s:s,s:I}", "name", name, "hangs_s",
 						(json_int_t)(since_ns / BASE_NS_PER_S)));
 	else if (job->error)
-		add_to(facts, "failed", json_pack("{s:s,s:s}", "name", name, "text", job->text));
+		add_to(facts, "failed", utf8_pack("{s:s,s:s}", "name", name, "text", job->text));
 	else
 		json_object_update(facts, job->result);
 }
@@ -108,7 +108,7 @@ static void done(struct ipc_job *job)
 static int start(struct source *source)
 {
 	struct clconfd *daemon = source->gather->daemon;
-	json_t *args = json_pack("{s:i}", "source", (int)(source - source->gather->source));
+	json_t *args = utf8_pack("{s:i}", "source", (int)(source - source->gather->source));
 	struct ipc_job job = {
 		.arg = daemon, .args = args, .run = source->provider->run, .done = done,
 	};

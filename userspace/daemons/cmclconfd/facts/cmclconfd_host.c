@@ -36,7 +36,7 @@ static json_t *settings(void)
 	json_t *all = json_object();
 
 	for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++)
-		json_object_set_new(all, basename(paths[i]),
+		utf8_object_set_new(all, basename(paths[i]),
 				    clconfd_number_of(clconfd_slurp("%s", paths[i])));
 	return all;
 }
@@ -68,7 +68,7 @@ static void script_add(json_t *all, const char *script)
 		return;
 	if (!gnutls_hash_fast(GNUTLS_DIG_SHA256, text, (size_t)size, digest)) {
 		base_hex_write(hex, digest, sizeof(hex) / 2);
-		json_object_set_new(all, script, json_string(hex));
+		utf8_object_set_new(all, script, utf8_string(hex));
 	}
 	free(text);
 }
@@ -89,7 +89,7 @@ static json_t *configured(const struct conf *conf)
 			if (conf_item_is_script(item))
 				script_add(scripts, conf_text(conf, item->value));
 	}
-	return json_pack("{s:o, s:b, s:b}", "scripts", scripts,
+	return utf8_pack("{s:o, s:b, s:b}", "scripts", scripts,
 			 "udp_bound", port_bound("udp", port) ||
 				      port_bound("udp6", port),
 			 "tcp_bound", port_bound("tcp", NET_PORT_SESSION) ||
@@ -132,7 +132,7 @@ static json_t *firewall_faults(const struct conf *conf)
 		json_t *parts = json_array();
 
 		while (line)
-			json_array_append_new(parts, json_string(strsep(&line, "\t")));
+			json_array_append_new(parts, utf8_string(strsep(&line, "\t")));
 		json_array_append_new(all, parts);
 	}
 	free(run.output);
@@ -141,7 +141,7 @@ static json_t *firewall_faults(const struct conf *conf)
 
 static json_t *host_facts(const struct conf *conf)
 {
-	json_t *facts = json_pack("{s:o, s:o, s:o, s:o, s:b, s:b}", "settings", settings(),
+	json_t *facts = utf8_pack("{s:o, s:o, s:o, s:o, s:b, s:b}", "settings", settings(),
 				  "bare_kernels", clconfd_kernels_bare(""),
 				  "links", clconfd_links(""),
 				  "replaced", clconfd_replaced("/proc", conf),
@@ -171,10 +171,10 @@ static json_t *lvm_settings(void)
 
 		clconfd_value_of(strndup(run.output, run.output_size), keys[i], value);
 		if (*value)
-			json_object_set_new(all, keys[i], json_string(value));
+			utf8_object_set_new(all, keys[i], utf8_string(value));
 	}
 	if (!err && !lvm_system_id(&lvm, id) && *id)
-		json_object_set_new(all, "system_id", json_string(id));
+		json_object_set_new(all, "system_id", utf8_string(id));
 	free(run.output);
 	return all;
 }
@@ -192,7 +192,7 @@ static void run_host(struct ipc_job *job)
 
 static void run_boot_kernel(struct ipc_job *job)
 {
-	job->result = json_pack("{s:o*}", "bare_boot_kernel", clconfd_kernels_examine(""));
+	job->result = utf8_pack("{s:o*}", "bare_boot_kernel", clconfd_kernels_examine(""));
 }
 
 void clconfd_host(struct ipc_request *request, json_t *args, void *arg)

@@ -45,7 +45,7 @@ json_t *clconfd_kernels_bare(const char *root)
 	images_find(&found, root);
 	for (size_t i = 0; i < found.gl_pathc; i++)
 		if (lacks_module(root, release_of(found.gl_pathv[i])))
-			json_array_append_new(list, json_string(release_of(found.gl_pathv[i])));
+			json_array_append_new(list, utf8_string(release_of(found.gl_pathv[i])));
 	globfree(&found);
 	return list;
 }
@@ -104,8 +104,8 @@ json_t *clconfd_kernels_examine(const char *root)
 		base_str_print(headers, sizeof(headers), "zypper install kernel-default-devel");
 	else
 		base_str_print(headers, sizeof(headers), "dnf install kernel-devel-%s", release);
-	return json_pack("{s:s, s:o}", "release", release, "command",
-			 json_sprintf("%s && dkms autoinstall -k %s", headers, release));
+	return utf8_pack("{s:s, s:o}", "release", release, "command",
+			 utf8_sprintf("%s && dkms autoinstall -k %s", headers, release));
 }
 
 /* The locks are only queried. Taking one would make the package manager fail. */

@@ -58,7 +58,7 @@ static void networkd(const char *root, json_t *link, json_int_t index)
 	globfree(&found);
 	base_str_print(path, sizeof(path), "%s/run/systemd/netif/leases/%lld", root, index);
 	lease_of(path, "ADDRESS", "NETMASK", lease);
-	json_object_update_new(link, json_pack("{s:s, s:s, s:s}", "networkd", file, "keep",
+	json_object_update_new(link, utf8_pack("{s:s, s:s, s:s}", "networkd", file, "keep",
 					       *keep ? keep : is_true(critical) ? "yes" : "no",
 					       "lease", lease));
 }
@@ -170,7 +170,7 @@ static void network_manager(struct survey *survey, json_t *link, const char *nam
 		return;
 	clconfd_value_of(clconfd_slurp("%s", state), "connection-uuid", uuid);
 	lease_of(state, "dhcp4.ip_address", "dhcp4.subnet_mask", lease);
-	json_object_update_new(link, json_pack("{s:s, s:s, s:b}", "network_manager", uuid,
+	json_object_update_new(link, utf8_pack("{s:s, s:s, s:b}", "network_manager", uuid,
 			       "lease", lease, "needs_carrier",
 			       !has_ports(root, name) && manager_config(survey) &&
 			       !clconfd_links_ignores_carrier(survey->config, name)));
@@ -193,7 +193,7 @@ json_t *clconfd_links(const char *root)
 		json_object_set_new(link, "mtu", clconfd_number_of(clconfd_slurp("%s/mtu", path)));
 		networkd(root, link, json_integer_value(index));
 		network_manager(&survey, link, basename(path), json_integer_value(index));
-		json_object_set_new(all, basename(path), link);
+		utf8_object_set_new(all, basename(path), link);
 		json_decref(index);
 	}
 	globfree(&found);

@@ -18,7 +18,7 @@ static int take_port(const struct nlmsghdr *message, void *ports)
 		if (mnl_attr_get_type(attribute) == IFLA_MASTER &&
 		    if_indextoname((unsigned int)link->ifi_index, name) &&
 		    if_indextoname(mnl_attr_get_u32(attribute), master))
-			json_object_set_new(ports, name, clconfd_text(master));
+			utf8_object_set_new(ports, name, clconfd_text(master));
 	}
 	return MNL_CB_OK;
 }
@@ -33,7 +33,7 @@ static int take_expiring(const struct nlmsghdr *message, void *expiring)
 	if (head->ifa_flags & IFA_F_PERMANENT || !nl_route_address_take(message, &found))
 		return MNL_CB_OK;
 	conf_address_print(&found.address, text);
-	json_object_set_new(expiring, text, json_string(temporary ? "temporary" : "dynamic"));
+	utf8_object_set_new(expiring, text, utf8_string(temporary ? "temporary" : "dynamic"));
 	return MNL_CB_OK;
 }
 
@@ -62,7 +62,7 @@ void clconfd_platform_run(struct ipc_job *job)
 	char said[CLCONFD_SAID_MAX], why[GATES_WHY_MAX];
 
 	gates_obstacle_find(NULL, NULL, why);
-	job->result = json_pack("{s:b,s:o,s:b,s:s,s:o,s:o}", "smart_quorum", 1,
+	job->result = utf8_pack("{s:b,s:o,s:b,s:s,s:o,s:o}", "smart_quorum", 1,
 		"isolation_obstacle", clconfd_text(why),
 		"virtual", !clconfd_exec(detect, NULL, 8 * BASE_NS_PER_S, said),
 		"cloud", clconfd_cloud(""),

@@ -54,7 +54,7 @@ static void take_claim(const struct probe *probe, const struct neighbour_claim *
 			continue;
 		macs = json_object_get(target->answer, "macs");
 		if (json_object_size(macs) < MACS_MAX)
-			json_object_set_new(macs, mac, json_true());
+			utf8_object_set_new(macs, mac, json_true());
 	}
 }
 
@@ -166,7 +166,7 @@ static int read_targets(struct probe *probe, const json_t *list, json_t *answers
 		target->source = json_string_value(json_array_get(item, 3));
 		probe->routed += !!target->source;
 		target->link = if_nametoindex(interface);
-		target->answer = json_pack("{s:{}}", "macs");
+		target->answer = utf8_pack("{s:{}}", "macs");
 		json_array_append_new(answers, target->answer);
 	}
 	return 0;
@@ -192,7 +192,7 @@ static void run_probe(struct ipc_job *job)
 	else if (err)
 		ipc_job_fail(job, err, "probe: %s", strerror(-err));
 	else
-		job->result = json_pack("{s:O,s:b}", "answers", answers, "routes", 1);
+		job->result = utf8_pack("{s:O,s:b}", "answers", answers, "routes", 1);
 	json_decref(answers);
 	free(probe);
 }

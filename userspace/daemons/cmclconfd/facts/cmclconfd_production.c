@@ -43,7 +43,7 @@ static json_t *machine(void)
 {
 	const char *cloud = clconfd_cloud("");
 
-	return json_pack("{s:s,s:o,s:o*}", "cloud", cloud, "cloud_settings",
+	return utf8_pack("{s:s,s:o,s:o*}", "cloud", cloud, "cloud_settings",
 			 clconfd_cloud_settings("", cloud), "console", clconfd_console(""));
 }
 
@@ -53,7 +53,7 @@ static void run_production(struct ipc_job *job)
 	const struct conf_node *self =
 		conf ? conf_node_by_name(conf, clconfd_of(job)->options.node) : NULL;
 
-	job->result = json_pack("{s:o*,s:b}", "autostart", autostart(),
+	job->result = utf8_pack("{s:o*,s:b}", "autostart", autostart(),
 				"gateway", has_gateway(self, 4) || has_gateway(self, 6));
 	json_object_update_new(job->result, machine());
 	if (conf)

@@ -16,7 +16,7 @@ void clconfd_unit_names_add(json_t *units, const char *name)
 	static const char *const roots[] = { "/etc", "/run", "/usr/local/lib", "/usr/lib" };
 	char link[BASE_PATH_MAX];
 
-	json_object_set_new(units, name, json_true());
+	utf8_object_set_new(units, name, json_true());
 	for (size_t i = 0; i < sizeof(roots) / sizeof(roots[0]); i++) {
 		char *file;
 
@@ -24,7 +24,7 @@ void clconfd_unit_names_add(json_t *units, const char *name)
 		file = realpath(link, NULL);
 		if (!file)
 			continue;
-		json_object_set_new(units, strrchr(file, '/') + 1, json_true());
+		utf8_object_set_new(units, strrchr(file, '/') + 1, json_true());
 		free(file);
 		return;
 	}
@@ -83,7 +83,7 @@ static void examine(json_t *all, const char *process)
 	fclose(maps);
 	name = file ? clconfd_slurp("%s/comm", process) : NULL;
 	if (name)
-		json_object_set_new(all, base_str_trim(name), json_string(file));
+		utf8_object_set_new(all, base_str_trim(name), utf8_string(file));
 	free(name);
 	free(line);
 }

@@ -13,7 +13,7 @@ json_t *clconfd_tapes_gather(void)
 	for (unsigned int i = 0; tapes && i < tapes->count; i++) {
 		const struct scsi_tape *tape = &tapes->tape[i];
 
-		json_array_append_new(list, json_pack("{s:s,s:o,s:o,s:s}", "type",
+		json_array_append_new(list, utf8_pack("{s:s,s:o,s:o,s:s}", "type",
 						      tape->type == SCSI_TYPE_CHANGER ?
 						      "library" : "drive", "serial",
 						      clconfd_text(tape->serial), "product",
@@ -31,7 +31,7 @@ static void say(json_t *faults, const struct conf_tape *tape, const char *what)
 	base_str_print(text, sizeof(text), "%s %s (serial number %s) %s",
 		       tape->library ? "tape library" : "tape drive", tape->name, tape->serial,
 		       what);
-	json_array_append_new(faults, json_pack("{s:s,s:s}", "severity", "warning", "text",
+	json_array_append_new(faults, utf8_pack("{s:s,s:s}", "severity", "warning", "text",
 						text));
 }
 

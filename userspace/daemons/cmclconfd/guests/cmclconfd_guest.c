@@ -78,7 +78,7 @@ static void run_get(struct ipc_job *job)
 	if (size < 0)
 		ipc_job_fail(job, errno, "%s: %s", path, strerror(errno));
 	else
-		job->result = json_pack("{s:o}", "data", ipc_bytes(piece, (size_t)size));
+		job->result = utf8_pack("{s:o}", "data", ipc_bytes(piece, (size_t)size));
 	if (fd >= 0)
 		close(fd);
 	free(piece);
@@ -112,7 +112,7 @@ static void run_ask(struct ipc_job *job)
 		ipc_job_fail(job, EIO, "its agent has failed: %s",
 			     code < 0 ? strerror(-code) : child.said);
 	else
-		job->result = json_pack("{s:o}", "answer",
+		job->result = utf8_pack("{s:o}", "answer",
 					clconfd_text(base_str_trim(child.output)));
 	free(child.output);
 }
@@ -130,7 +130,7 @@ static void call_prepare(const struct ipc_job *job, struct clconfd_call *call)
 
 	call->op = is_get(job->args) ? "guest-get" : "guest-ask";
 	call->args = json_deep_copy(job->args);
-	json_object_set_new(call->args, "from", json_string(daemon->options.node));
+	json_object_set_new(call->args, "from", utf8_string(daemon->options.node));
 	call->connect_ns = absent ? ABSENT_NS : CONNECT_NS;
 	call->timeout_ns = timeout_of(job->args, 1);
 	call->open_timeout_ns = absent ? CONNECT_NS : call->timeout_ns;
@@ -154,9 +154,9 @@ static void run_call(struct ipc_job *job)
 	for (unsigned int i = 0; i < count; i++) {
 		struct clconfd_call *call = &calls[i];
 
-		json_object_set_new(job->result, call->node,
+		utf8_object_set_new(job->result, call->node,
 				    !call->error ? json_incref(call->result) :
-				    json_pack("{s:i, s:o}", "code", -call->error, "error",
+				    utf8_pack("{s:i, s:o}", "code", -call->error, "error",
 					      clconfd_text(call->text)));
 		clconfd_call_clear(call);
 	}

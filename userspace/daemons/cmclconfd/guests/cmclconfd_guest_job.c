@@ -21,7 +21,7 @@ static void job_add(json_t *result, const char *domain)
 	base_str_print(variable, sizeof(variable), "OCF_RESKEY_domain=%s", domain);
 	if (!child_exec(&child, argv, env) && child.output_size) {
 		child.output[strcspn(child.output, "\n")] = 0;
-		json_object_set_new(result, "job", json_string(child.output));
+		json_object_set_new(result, "job", utf8_string(child.output));
 	}
 	free(child.output);
 }

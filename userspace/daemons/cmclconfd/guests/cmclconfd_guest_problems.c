@@ -19,13 +19,13 @@ static void file_read(json_t *list, const char *path)
 	if (base_file_read(path, FILE_MAX, &text) < 0)
 		return;
 	for (char *rest = text; rest && *rest; ) {
-		json_t *problem = json_pack("{s:s%}", "package", name, strcspn(name, ":"));
+		json_t *problem = utf8_pack("{s:s%}", "package", name, strcspn(name, ":"));
 		char *line = strsep(&rest, "\n");
 
 		for (size_t i = 0; line && i < sizeof(fields) / sizeof(fields[0]); i++) {
 			const char *value = strsep(&line, "\t");
 
-			json_object_set_new(problem, fields[i], jsontext_string(value));
+			utf8_object_set_new(problem, fields[i], utf8_string(value));
 		}
 		json_array_append_new(list, problem);
 	}
@@ -53,7 +53,7 @@ void clconfd_guest_definitions_add(json_t *paths, const struct conf *conf,
 
 	while ((item = conf_item_next(conf, package, item, "ocf_agent")))
 		if (conf_agent_find(conf_text(conf, item->value)).hooks == CONF_HOOKS_GUEST)
-			json_array_append_new(paths, json_sprintf("/etc/libvirt/qemu/%s.xml",
+			json_array_append_new(paths, utf8_sprintf("/etc/libvirt/qemu/%s.xml",
 				conf_service_param(conf, package, (u8)(item->service - 1),
 						   "domain")));
 }

@@ -53,9 +53,9 @@ static void fault_add(json_t *faults, const struct conf *conf, const struct conf
 	/* Most agents report a wrong password as a missing plug or as a timeout. */
 	bool unclear = state == FENCE_FAILED && strcmp(why, FENCE_DISPROVED_WHY);
 
-	json_array_append_new(faults, json_pack(
+	json_array_append_new(faults, utf8_pack(
 		"{s:s, s:o}", "severity", state == FENCE_INVALID ? "error" : "warning", "text",
-		json_sprintf("FENCE_AGENT %s of %s: %s%s%s", conf_fence_name(conf, call->device),
+		utf8_sprintf("FENCE_AGENT %s of %s: %s%s%s", conf_fence_name(conf, call->device),
 			     node->name, why,
 			     unclear ? "; check its address, user name and password" : "",
 			     !loses_tie ? "" : ". After this change, two members have no "
@@ -156,11 +156,11 @@ static json_t *calls_json(const struct conf *conf, const struct fence_call *call
 	json_t *devices = json_array();
 
 	for (size_t i = 0; i < count; i++)
-		json_array_append_new(devices, json_pack(
+		json_array_append_new(devices, utf8_pack(
 			"{s:s, s:s, s:s, s:I}", "agent", conf_fence_name(conf, calls[i].device),
 			"state", fence_state_names[calls[i].answer.state],
 			"why", calls[i].answer.text, "took_ns", (json_int_t)calls[i].took_ns));
-	return json_pack("{s:o}", "devices", devices);
+	return utf8_pack("{s:o}", "devices", devices);
 }
 
 static bool is_member(const struct clconfd *daemon, const char *node)
@@ -184,7 +184,7 @@ static void status_serve(struct ipc_job *job, const struct conf *conf, const str
 	job->result = calls_json(conf, calls, node->fence_count);
 	disproved_discard(calls, node->fence_count);
 	if (node->fence_count)
-		json_object_set_new(job->result, "state", json_string(
+		json_object_set_new(job->result, "state", utf8_string(
 			fence_state_names[verdict(calls, node->fence_count)->answer.state]));
 }
 

@@ -82,7 +82,7 @@ static void halted(struct clconfd_handover *handover)
 	await_end(handover, &handover->configured);
 	err = hand_over(handover, why);
 	if (err && err != -EALREADY)
-		json_object_set_new(handover->job->result, "note", json_sprintf(
+		json_object_set_new(handover->job->result, "note", utf8_sprintf(
 			"warning: the cluster may be unable to start without %s: %s",
 			node ? node->name : "the node that left last", why));
 }
@@ -138,13 +138,13 @@ static json_t *refusal(const struct clconfd_handover *handover, const struct mem
 	}
 	if (up.count > nodes->count && allowed(handover, &up, form)) {
 		json_object_set_new(handover->job->result, "advised", json_true());
-		return json_sprintf("%s; run cmruncl -f -n %s", cause,
+		return utf8_sprintf("%s; run cmruncl -f -n %s", cause,
 				    clconfd_ids_print(handover->conf, &up, " -n ", names));
 	}
 	for (u16 i = 0; i < handover->configured.count; i++)
 		if (!handover->voter[i].answers)
 			member_ids_add(&down, handover->configured.id[i]);
-	return json_sprintf("%s. Repair what is missing, or see Disaster recovery in "
+	return utf8_sprintf("%s. Repair what is missing, or see Disaster recovery in "
 			    "reconfiguration.rst. Only if the other nodes are powered off, run "
 			    "cmruncl -n %s --powered-off %s", cause,
 			    clconfd_ids_print(handover->conf, &up, " -n ", names),

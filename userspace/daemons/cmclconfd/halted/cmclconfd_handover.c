@@ -127,14 +127,14 @@ static json_t *disk_hex(const struct member_disk *disk)
 	u8 bytes[MEMBER_DISK_BYTES_MAX];
 
 	base_hex_write(hex, bytes, member_disk_encode(disk, bytes));
-	return json_string(hex);
+	return utf8_string(hex);
 }
 
 static int voter_write(struct clconfd_handover *handover, struct clconfd_voter *voter, bool commit)
 {
 	const struct member_value *value = &handover->rule.value;
 	struct clconfd_call *call = &voter->call;
-	json_t *was = voter->held ? disk_hex(&voter->disk) : json_string("");
+	json_t *was = voter->held ? disk_hex(&voter->disk) : utf8_string("");
 
 	clconfd_call_clear(call);
 	if (commit) {
@@ -146,7 +146,7 @@ static int voter_write(struct clconfd_handover *handover, struct clconfd_voter *
 		return -ENOSPC;
 	}
 	call->op = "member-put";
-	call->args = json_pack("{s:o,s:o}", "was", was, "data", disk_hex(&voter->disk));
+	call->args = utf8_pack("{s:o,s:o}", "was", was, "data", disk_hex(&voter->disk));
 	clconfd_call_run(clconfd_of(handover->job), call);
 	voter->held |= !call->error;
 	return call->error;

@@ -64,7 +64,7 @@ static void catch_up(const struct clconfd_handover *handover, struct clconfd_vot
 	clconfd_call_init(&here, handover->conf, self);
 	clconfd_call_clear(&voter->call);
 	voter->call.op = "catch-up";
-	voter->call.args = json_pack("{s:o}", "from", clconfd_call_node(&here));
+	voter->call.args = utf8_pack("{s:o}", "from", clconfd_call_node(&here));
 	clconfd_call_run(daemon, &voter->call);
 	voter->generation = (u64)json_integer_value(json_object_get(voter->call.result,
 								    "generation"));

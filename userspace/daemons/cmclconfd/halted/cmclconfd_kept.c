@@ -60,7 +60,7 @@ void clconfd_kept_get(struct ipc_request *request, json_t *args, void *arg)
 	if (kept && hex) {
 		if (load_own(kept, cluster_of(arg)))
 			base_hex_write(hex, &kept->file, size_of(kept));
-		ipc_reply_result(request, json_pack("{s:s}", "data", hex));
+		ipc_reply_result(request, utf8_pack("{s:s}", "data", hex));
 	} else {
 		ipc_reply_error(request, ENOMEM, "out of memory");
 	}

@@ -52,8 +52,8 @@ static const char *network_sign(struct ipc_job *job, const struct clconfd_call *
 
 static void sign_set(struct ipc_job *job, const char *node, const char *sign)
 {
-	json_object_set_new(job->result, "node", json_string(node));
-	json_object_set_new(job->result, "sign", json_string(sign));
+	json_object_set_new(job->result, "node", utf8_string(node));
+	json_object_set_new(job->result, "sign", utf8_string(sign));
 }
 
 static void arbiter_look(struct ipc_job *job, const struct conf *conf,
@@ -66,10 +66,10 @@ static void arbiter_look(struct ipc_job *job, const struct conf *conf,
 		sign_set(job, conf_node_by_id(conf, (u16)found)->name, conf_has_lock_lun(conf) ?
 			 "it writes to the lock LUN" : "the quorum server hears it");
 	else if (found == -EOPNOTSUPP)
-		json_object_set_new(job->result, "note", json_string(
+		json_object_set_new(job->result, "note", utf8_string(
 			"the quorum server's release does not report which nodes it hears"));
 	else if (found && conf_arbiter_name(conf))
-		json_object_set_new(job->result, "note", json_sprintf(
+		json_object_set_new(job->result, "note", utf8_sprintf(
 			"the %s cannot be used, and might still hear the other nodes",
 			conf_arbiter_name(conf)));
 }
@@ -85,7 +85,7 @@ static void devices_look(struct ipc_job *job, const struct conf *conf,
 		sign_set(job, on->name, text);
 	else if (*text)
 		json_object_set_new(job->result, "note",
-				    json_sprintf("%s%s%s", note, *note ? "; " : "", text));
+				    utf8_sprintf("%s%s%s", note, *note ? "; " : "", text));
 }
 
 static void look(struct clconfd_handover *handover)

@@ -75,7 +75,7 @@ static int nodes_check(struct override *o)
 static int life_check(struct override *o, u16 id)
 {
 	const struct clconfd_call *call = &voter_of(o, id)->call;
-	json_t *args = json_pack("{s:O}", "nodes", json_object_get(o->job->args, "powered_off"));
+	json_t *args = utf8_pack("{s:O}", "nodes", json_object_get(o->job->args, "powered_off"));
 	const char *note;
 
 	ipc_job_progress(o->job, "%s checks that the other nodes are silent", call->node);
@@ -90,7 +90,7 @@ static int life_check(struct override *o, u16 id)
 	note = call->error ? "its release cannot check that the other nodes are silent" :
 			     base_json_text(call->result, "note");
 	if (*note)
-		json_array_append_new(o->notes, json_sprintf("%s: %s", call->node, note));
+		json_array_append_new(o->notes, utf8_sprintf("%s: %s", call->node, note));
 	if (!strcmp(call->node, clconfd_of(o->job)->options.node))
 		o->arbiter = base_json_flag(call->result, "arbiter");
 	return 0;
@@ -133,7 +133,7 @@ static int generation_check(struct override *o)
 	u64 noted = clconfd_arbiter_generation(clconfd_of(o->job), conf, 0);
 
 	if (!noted && !(o->arbiter && conf_has_lock_lun(conf)) && !has_member(o))
-		json_array_append_new(o->notes, json_sprintf(
+		json_array_append_new(o->notes, utf8_sprintf(
 			"it is not known whether the other nodes have changed the configuration "
 			"since generation %llu", (unsigned long long)conf->cluster.generation));
 	if (noted <= conf->cluster.generation)
@@ -198,7 +198,7 @@ static int staged_drop(struct override *o, u16 id)
 	if (node_ask(o, id, "drop-staged", NULL))
 		return ipc_job_fail(o->job, EREMOTEIO, REFUSED "node %s: %s", call->node,
 				    call->text);
-	json_array_append_new(o->notes, json_sprintf(
+	json_array_append_new(o->notes, utf8_sprintf(
 		"%s: an unfinished change of the configuration was dropped", call->node));
 	return 0;
 }
@@ -263,7 +263,7 @@ static void run_override(struct ipc_job *job)
 					  json_object_get(job->args, "powered_off"));
 	}
 	o.notes = json_array();
-	job->result = json_pack("{s:o}", "notes", o.notes);
+	job->result = utf8_pack("{s:o}", "notes", o.notes);
 	if (o.nodes.count && o.off.count)
 		override(&o);
 	else

@@ -18,7 +18,7 @@ static bool catch_up(struct ipc_job *job)
 	if (!from)
 		return true;
 	base_str_copy(call.node, sizeof(call.node), clconfd_of(job)->options.node);
-	call.args = json_pack("{s:O}", "from", from);
+	call.args = utf8_pack("{s:O}", "from", from);
 	clconfd_call_run(clconfd_of(job), &call);
 	if (call.error == -ESTALE)
 		ipc_job_fail(job, call.error, "%s", call.text);
@@ -46,7 +46,7 @@ static void run_systemctl(struct ipc_job *job)
 static void start_job(struct clconfd *daemon, struct ipc_request *request, const char *verb,
 		      json_t *from)
 {
-	json_t *args = json_pack("{s:s,s:O*}", "verb", verb, "from", from);
+	json_t *args = utf8_pack("{s:s,s:O*}", "verb", verb, "from", from);
 	struct ipc_job job = {
 		.arg = daemon, .request = request, .args = args, .run = run_systemctl,
 	};

@@ -41,7 +41,7 @@ void clconfd_vote_get(struct ipc_request *request, json_t *args, void *arg)
 	if (err)
 		ipc_reply_error(request, -err, "%s: %s", daemon->options.disk, strerror(-err));
 	else
-		ipc_reply_result(request, json_pack("{s:b,s:s,s:I,s:b,s:o*}", "cmcld", runs, "data",
+		ipc_reply_result(request, utf8_pack("{s:b,s:s,s:I,s:b,s:o*}", "cmcld", runs, "data",
 						    hex, "generation", (json_int_t)head.generation,
 						    "staged", staged,
 						    "detached", clconfd_detached_here(daemon)));
@@ -112,5 +112,5 @@ void clconfd_vote_era_get(struct ipc_request *request, json_t *args, void *arg)
 	u64 epoch = conf ? clconfd_vote_era(arg, conf) : 0;
 
 	free(conf);
-	ipc_reply_result(request, json_pack("{s:I}", "epoch", (json_int_t)epoch));
+	ipc_reply_result(request, utf8_pack("{s:I}", "epoch", (json_int_t)epoch));
 }

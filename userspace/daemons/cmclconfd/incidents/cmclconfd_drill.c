@@ -68,7 +68,7 @@ static void run_drill(struct ipc_job *job)
 	incident_merge_drills(record, drills);
 	last = json_deep_copy(json_object_get(json_object_get(record, "drills"), package));
 	clconfd_record_unlock();
-	job->result = json_pack("{s:b,s:b,s:o*,s:s*}", "leads", is_led_here(daemon),
+	job->result = utf8_pack("{s:b,s:b,s:o*,s:s*}", "leads", is_led_here(daemon),
 				"saved", drills && !clconfd_record_save(), "last", last,
 				"digest", digest_of(conf, package, digest) ? digest : NULL);
 	free(conf);
@@ -96,9 +96,9 @@ static void run_drills(struct ipc_job *job)
 		all = json_object();
 		json_object_foreach(drills, name, drill)
 			if (digest_of(conf, name, digest))
-				json_object_set_new(all, name,
+				utf8_object_set_new(all, name,
 						    incident_drill_summary(drill, digest));
-		job->result = json_pack("{s:o}", "drills", all);
+		job->result = utf8_pack("{s:o}", "drills", all);
 	}
 	free(conf);
 }

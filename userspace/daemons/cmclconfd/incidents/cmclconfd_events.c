@@ -66,7 +66,7 @@ static void events_read(struct ipc_job *job)
 		return;
 	}
 	clconfd_quotes_restore(daemon, json_object_get(job->result, "events"));
-	json_object_update_new(job->result, json_pack("{s:s,s:o}", "node", options->node, "levels",
+	json_object_update_new(job->result, utf8_pack("{s:s,s:o}", "node", options->node, "levels",
 						      clconfd_level_json(daemon)));
 }
 
@@ -116,11 +116,11 @@ static json_t *args_for(const json_t *args, const char *node, u16 nodes)
 static json_t *answer_of(const struct clconfd_call *call)
 {
 	if (call->error && !strcmp(call->op, "output"))
-		return json_pack("{s:s,s:o}", "name", call->node, "error",
+		return utf8_pack("{s:s,s:o}", "name", call->node, "error",
 				 output_failure(call->error, call->text));
 	if (call->error)
-		return json_pack("{s:s,s:s}", "name", call->node, "error", call->text);
-	json_object_set_new(call->result, "name", json_string(call->node));
+		return utf8_pack("{s:s,s:s}", "name", call->node, "error", call->text);
+	json_object_set_new(call->result, "name", utf8_string(call->node));
 	return json_incref(call->result);
 }
 
@@ -150,7 +150,7 @@ static void ask_all(struct ipc_job *job, const struct conf *conf, const char *op
 		json_array_append_new(answers, answer_of(&calls[i]));
 		clconfd_call_clear(&calls[i]);
 	}
-	job->result = json_pack("{s:o}", "nodes", answers);
+	job->result = utf8_pack("{s:o}", "nodes", answers);
 	clconfd_role_redact(job, conf);
 	free(calls);
 }

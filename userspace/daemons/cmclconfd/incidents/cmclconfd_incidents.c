@@ -73,7 +73,7 @@ static void absent_add(const struct clconfd *daemon, const struct conf *conf, js
 		else if (incident_unfetched(record, name))
 			why = "it left before this node had fetched its record";
 		if (why)
-			json_array_append_new(missing, json_pack("{s:s,s:s}", "node", name,
+			json_array_append_new(missing, utf8_pack("{s:s,s:s}", "node", name,
 								 "why", why));
 	}
 	clconfd_record_unlock();
@@ -92,7 +92,7 @@ static void facts_take(json_t *record, const struct clconfd_call *call, s64 aske
 	incident_merge_drills(record, json_object_get(call->result, "drills"));
 	if (!json_object_get(record, "peers"))
 		json_object_set_new(record, "peers", json_object());
-	json_object_set_new(json_object_get(record, "peers"), call->node, json_pack(
+	utf8_object_set_new(json_object_get(record, "peers"), call->node, utf8_pack(
 		"{s:I,s:I}", "name", base_json_int(call->result, "name"),
 		"serial", base_json_int(call->result, "serial")));
 }
@@ -137,7 +137,7 @@ static void fetch(const struct clconfd *daemon, struct clconfd_call *calls, unsi
 			clconfd_record_unlock();
 		}
 		if (call->error) {
-			json_array_append_new(missing, json_pack("{s:s,s:s}", "node", call->node,
+			json_array_append_new(missing, utf8_pack("{s:s,s:s}", "node", call->node,
 								 "why", call->text));
 		} else {
 			incident_note_fetch(clconfd_record_lock(daemon), joins);
@@ -171,7 +171,7 @@ static void run_facts(struct ipc_job *job)
 			     ? base_json_int(job->args, "serial")
 			     : 0;
 
-	job->result = json_pack("{s:I,s:I,s:I,s:o}", "name", name,
+	job->result = utf8_pack("{s:I,s:I,s:I,s:o}", "name", name,
 				"serial", (json_int_t)incident_serial(record),
 				"now_us", (json_int_t)clconfd_record_now_us(),
 				"views", incident_export(record, serial));

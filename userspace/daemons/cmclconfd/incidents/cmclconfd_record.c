@@ -72,7 +72,7 @@ static json_t *load(const struct clconfd *daemon)
 				 "%s cannot be read, and is replaced",
 				 shared.path);
 		json_decref(record);
-		record = json_pack("{s:i,s:{}}", "format", FORMAT, "reader");
+		record = utf8_pack("{s:i,s:{}}", "format", FORMAT, "reader");
 		if (kept && fresh)
 			journal_note(daemon, record, *kept ? kept : fresh);
 	}
@@ -164,7 +164,7 @@ static void report_publish(const struct clconfd *daemon, const char *id)
 	json_decref(shared.left_down);
 	shared.left_down = left_down;
 	json_decref(shared.blackout);
-	shared.blackout = !json_object_size(found) ? NULL : json_pack(
+	shared.blackout = !json_object_size(found) ? NULL : utf8_pack(
 		"{s:s,s:I,s:I}", "id", id, "formed_us", base_json_int(found, "over_us"),
 		"length_us", base_json_int(found, "length_us"));
 	pthread_mutex_unlock(&shared.report_lock);

@@ -114,7 +114,7 @@ static json_t *present_json(const struct cmcld_snapshot *snapshot)
 		enum cmcld_node_state state = snapshot->node[i].state;
 		bool present = state == CMCLD_NODE_RUNNING || state == CMCLD_NODE_JOINING;
 
-		json_object_set_new(nodes, snapshot->conf->cluster.node[i].name,
+		utf8_object_set_new(nodes, snapshot->conf->cluster.node[i].name,
 				    json_boolean(present));
 	}
 	return nodes;
@@ -126,14 +126,14 @@ static json_t *view_json(const struct core_view *view)
 
 	for (u16 i = 0; i < view->count; i++)
 		json_array_append_new(ids, json_integer(view->member[i].id));
-	return json_pack("{s:I,s:o}", "epoch", (json_int_t)view->epoch, "members", ids);
+	return utf8_pack("{s:I,s:o}", "epoch", (json_int_t)view->epoch, "members", ids);
 }
 
 static void handle_ping(struct cmcld_server *server, struct ipc_request *request,
 			json_t *args, const struct redact_reader *who)
 {
 	const struct cmcld_snapshot *snapshot = cmcld_snapshot_get(server->config.publisher);
-	json_t *result = json_pack("{s:s,s:o,s:o}", "message", "cmcld is alive",
+	json_t *result = utf8_pack("{s:s,s:o,s:o}", "message", "cmcld is alive",
 				   "present", present_json(snapshot),
 				   "view", snapshot ? view_json(&snapshot->view) : json_null());
 
@@ -170,7 +170,7 @@ static json_t *behind_json(const struct cmcld_snapshot *snapshot)
 		const struct cmcld_snapshot_node *node = &snapshot->node[i];
 
 		if (!(node->features & FEATURE_DEVICES) && (node->features || node->connected))
-			return json_string(snapshot->conf->cluster.node[i].name);
+			return utf8_string(snapshot->conf->cluster.node[i].name);
 	}
 	return json_null();
 }
@@ -183,7 +183,7 @@ static json_t *members_json(const struct cmcld_snapshot *snapshot)
 		if (snapshot->node[i].state == CMCLD_NODE_RUNNING ||
 		    snapshot->node[i].state == CMCLD_NODE_REFORMING)
 			json_array_append_new(names,
-					      json_string(snapshot->conf->cluster.node[i].name));
+					      utf8_string(snapshot->conf->cluster.node[i].name));
 	return names;
 }
 
@@ -191,7 +191,7 @@ static void handle_holds(struct cmcld_server *server, struct ipc_request *reques
 			 json_t *args, const struct redact_reader *who)
 {
 	const struct cmcld_snapshot *snapshot = cmcld_snapshot_get(server->config.publisher);
-	json_t *holds = snapshot ? json_pack("{s:o,s:o,s:o}", "holds", cmcld_json_holds(snapshot),
+	json_t *holds = snapshot ? utf8_pack("{s:o,s:o,s:o}", "holds", cmcld_json_holds(snapshot),
 					     "behind", behind_json(snapshot),
 					     "members", members_json(snapshot)) : NULL;
 

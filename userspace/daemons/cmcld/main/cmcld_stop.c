@@ -14,7 +14,7 @@
 
 static void leave_begin(struct cmcld_stop *stop)
 {
-	json_t *args = json_pack("{s:b}", "force", 1);
+	json_t *args = utf8_pack("{s:b}", "force", 1);
 
 	cmcld_jobs_start(stop->jobs, "leave", args, NULL);
 	json_decref(args);

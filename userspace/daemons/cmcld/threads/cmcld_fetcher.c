@@ -27,7 +27,7 @@ static u64 work(struct cmcld_aside *aside)
 
 	if (!fetcher->asked)
 		return IDLE_NS;
-	call.args = json_pack("{s:b,s:b,s:b}", "retire", 1, "spread", 1, "epoch", 1);
+	call.args = utf8_pack("{s:b,s:b,s:b}", "retire", 1, "spread", 1, "epoch", 1);
 	answer->failure[0] = '\0';
 	if (ipc_call_path(fetcher->socket, &call, &reply) == -ESTALE && json_is_string(reply))
 		base_str_print(answer->failure, sizeof(answer->failure), "%s",

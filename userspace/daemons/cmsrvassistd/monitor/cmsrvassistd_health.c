@@ -63,7 +63,7 @@ static int lvmd_call(const void *arg, int fd)
 	const struct question *question = arg;
 	struct ipc_call call = {
 		.op = "check", .timeout_ns = LVMD_NS,
-		.args = json_pack("{s:s,s:b}", question->kind, question->name, "read",
+		.args = utf8_pack("{s:s,s:b}", question->kind, question->name, "read",
 				  question->read),
 	};
 	json_t *reply;

@@ -151,7 +151,7 @@ static void haltserv(struct ipc_request *request, json_t *args, void *arg)
 	stopped = !process->pid && assistd_cgroup_empty(cgroup);
 	if (stopped)
 		assistd_record(process->package, "service-stopped", "service=%s", def->name);
-	ipc_reply_result(request, json_pack("{s:b,s:I}", "stopped", stopped, "halt_timeout_ns",
+	ipc_reply_result(request, utf8_pack("{s:b,s:I}", "stopped", stopped, "halt_timeout_ns",
 					    (json_int_t)def->halt_timeout_ns));
 }
 
@@ -183,7 +183,7 @@ static void awaited(struct ipc_request *request, json_t *args, void *arg)
 	if (p && p->phase == ASSISTD_STARTING && p->awaited &&
 	    base_json_is(args, "service", p->service_def[p->awaited->service].name))
 		assistd_output_send(p, ASSIST_OUTPUT_PROBE, text);
-	ipc_reply_result(request, json_pack("{s:s}", "listeners", listeners));
+	ipc_reply_result(request, utf8_pack("{s:s}", "listeners", listeners));
 }
 
 /* cmservice asks this before a failed monitor counts. */
@@ -196,7 +196,7 @@ static void recheck(struct ipc_request *request, json_t *args, void *arg)
 	for (u16 i = 0; package && i < package->service_count; i++)
 		if (base_json_is(args, "service", package->service_def[i].name))
 			follows = package->unchecked >> i & 1;
-	ipc_reply_result(request, json_pack("{s:b}", "follows", follows));
+	ipc_reply_result(request, utf8_pack("{s:b}", "follows", follows));
 }
 
 /* cmservice repeats this while it is "pending", before it gives a service up. */
@@ -207,7 +207,7 @@ static void storage(struct ipc_request *request, json_t *args, void *arg)
 	enum assistd_verdict verdict = !package ? ASSISTD_STORAGE_THERE :
 		assistd_monitor_judge(package, (u64)base_json_int(args, "t_ns"));
 
-	ipc_reply_result(request, json_pack("{s:b,s:b}", "away", verdict == ASSISTD_STORAGE_AWAY,
+	ipc_reply_result(request, utf8_pack("{s:b,s:b}", "away", verdict == ASSISTD_STORAGE_AWAY,
 					    "pending", verdict == ASSISTD_VERDICT_PENDING));
 }
 

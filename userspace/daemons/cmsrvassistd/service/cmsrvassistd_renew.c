@@ -219,7 +219,7 @@ bool assistd_renew_under_way(const struct assistd_process *service)
 
 static void state_reply(struct ipc_request *request, const struct assistd_process *service)
 {
-	ipc_reply_result(request, json_pack("{s:s,s:I}", "state", state_of(service), "restarts",
+	ipc_reply_result(request, utf8_pack("{s:s,s:I}", "state", state_of(service), "restarts",
 			 (json_int_t)service->package->restarts[service->service]));
 }
 

@@ -67,7 +67,7 @@ static int hold(const struct assistd_job *job, int fd)
 	/* The mount would wait for a device that is late, and then use it without a hold. */
 	while (retries-- && !strncmp(name, "/dev/", 5) && access(name, F_OK))
 		assistd_work_pause();
-	return assistd_work_ask(socket_of(job), "hold-device", json_pack("{s:s,s:s}", "name", name,
+	return assistd_work_ask(socket_of(job), "hold-device", utf8_pack("{s:s,s:s}", "name", name,
 				"package", package->def.name), name, fd);
 }
 
@@ -108,7 +108,7 @@ static int release(const struct assistd_job *job, int fd)
 	if (!is_served(job, "hold-device") && !has_holds(job))
 		return ASSISTD_EXIT_DONE;
 	return assistd_work_ask(socket_of(job), "release-devices",
-				json_pack("{s:s}", "package", job->batch->package->def.name),
+				utf8_pack("{s:s}", "package", job->batch->package->def.name),
 				"release of its devices", fd);
 }
 
@@ -119,12 +119,12 @@ static int release_one(const struct assistd_job *job, int fd)
 	const struct assist_package *kept = assistd_amend_watched(package);
 	const char *name = assistd_volume_of(&package->def, job->word).name;
 	json_t *keep = json_array();
-	json_t *args = json_pack("{s:s,s:s,s:o}", "name", name, "package", kept->name,
+	json_t *args = utf8_pack("{s:s,s:s,s:o}", "name", name, "package", kept->name,
 				 "keep", keep);
 
 	for (u16 at = 0; at < kept->word_count; at++)
 		if (needs_hold(kept, at))
-			json_array_append_new(keep, json_string(assistd_volume_of(kept, at).name));
+			json_array_append_new(keep, utf8_string(assistd_volume_of(kept, at).name));
 	if (!json_array_size(keep))
 		return release(job, fd);
 	return !is_served(job, "release-device") ? ASSISTD_EXIT_DONE :

@@ -98,7 +98,7 @@ static int vg_activate(const struct assistd_job *job, int fd)
 	char what_for[64];
 
 	say_for(job, what_for, sizeof(what_for));
-	return vg_ask(job, "activate", json_pack("{s:s,s:s,s:s}", "vg", name_of(job, "vg"), "for",
+	return vg_ask(job, "activate", utf8_pack("{s:s,s:s,s:s}", "vg", name_of(job, "vg"), "for",
 						 what_for, "mode", "exclusive"), fd);
 }
 
@@ -112,7 +112,7 @@ static int vg_deactivate(const struct assistd_job *job, int fd)
 	for (u64 tried = 0; ; tried++) {
 		if (end)
 			users_free(name_of(job, "vg"), fd);
-		code = vg_ask(job, "deactivate", json_pack("{s:s,s:b}", "vg", name_of(job, "vg"),
+		code = vg_ask(job, "deactivate", utf8_pack("{s:s,s:b}", "vg", name_of(job, "vg"),
 							   "force", 1), fd);
 		if (!code || tried == retries)
 			return code;
@@ -161,7 +161,7 @@ static int pv_run(const struct assistd_job *job, int fd)
 	say_for(job, what_for, sizeof(what_for));
 	assistd_work_say(fd, "%s %s", op, disk);
 	return assistd_work_ask(job->batch->package->assistd->lvm_socket, op,
-				json_pack("{s:s,s:s}", "device", disk, "for", what_for), disk, fd);
+				utf8_pack("{s:s,s:s}", "device", disk, "for", what_for), disk, fd);
 }
 
 static enum pkg_outcome pv_down(struct assistd_package *package, const struct assistd_step *step)

@@ -16,7 +16,7 @@ static json_t *sources_of(const struct assist_package *def, u16 word)
 		const char *source = assist_step_source(def, word, at);
 
 		if (source)
-			json_array_append_new(sources, json_string(source));
+			json_array_append_new(sources, utf8_string(source));
 	}
 	return sources;
 }
@@ -36,13 +36,13 @@ static int run(const struct assistd_job *job, int fd)
 	char device[ASSISTD_PATH_MAX];
 	u64 retries = job->batch->up ? 0 : assistd_setting(package, "deactivation_retry_count", 0);
 	json_t *args = job->batch->up ?
-		json_pack("{s:s+,s:s,s:s*}", "for", "package ", def->name, "mode", "exclusive",
+		utf8_pack("{s:s+,s:s,s:s*}", "for", "package ", def->name, "mode", "exclusive",
 			  "key_file", key) :
-		json_pack("{s:b}", "force", 1);
+		utf8_pack("{s:b}", "force", 1);
 
 	base_str_print(device, sizeof(device), "%s%s", kind->prefix ?: "",
 		       assist_step_value(def, job->word, kind->keyword));
-	json_object_set_new(args, "vg", json_string(device));
+	json_object_set_new(args, "vg", utf8_string(device));
 	json_object_set_new(args, "sources", sources_of(def, job->word));
 	for (u64 tried = 0; ; tried++) {
 		int code;

@@ -13,7 +13,7 @@ static int ask(const struct assistd_job *job, int fd)
 
 	assistd_work_say(fd, "%s tape drive %s", op, drive);
 	return assistd_work_ask(package->assistd->tape_socket, op,
-				json_pack("{s:s,s:s+,s:b}", "drive", drive, "for", "package ",
+				utf8_pack("{s:s,s:s+,s:b}", "drive", drive, "for", "package ",
 					  package->def.name, "force", 1), drive, fd);
 }
 

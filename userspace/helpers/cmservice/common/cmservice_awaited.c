@@ -9,7 +9,7 @@
 
 static json_t *request_make(const struct service *service, const char *why)
 {
-	json_t *args = json_pack("{s:s,s:s}", "package", service_package(), "service",
+	json_t *args = utf8_pack("{s:s,s:s}", "package", service_package(), "service",
 				 service->name);
 	struct conf_probe probe;
 	/* A command may be too long for a sentence. */
@@ -19,7 +19,7 @@ static json_t *request_make(const struct service *service, const char *why)
 	if (!why)
 		return args;
 	json_object_set_new(args, "text",
-			    json_sprintf("the probe %s%sof service %s does not pass yet: %s",
+			    utf8_sprintf("the probe %s%sof service %s does not pass yet: %s",
 					 named ? service->probe : "", named ? " " : "",
 					 service->name, why));
 	if (named && !strcmp(why, strerror(ECONNREFUSED)))

@@ -14,7 +14,7 @@
 /* Return: the reply, or NULL. */
 static json_t *ask(const struct service *service, const char *op, u64 t_ns)
 {
-	json_auto_t *args = json_pack("{s:s,s:s?,s:I}", "package", service_package(), "service",
+	json_auto_t *args = utf8_pack("{s:s,s:s?,s:I}", "package", service_package(), "service",
 				      service->name, "t_ns", (json_int_t)t_ns);
 	const struct ipc_call call = { .op = op, .args = args, .timeout_ns = PATIENCE_NS };
 	json_auto_t *reply = NULL;

@@ -46,7 +46,7 @@ static bool status_read(const char *socket)
 		replica_view.running |= (u64)runs_on(status, name) << at;
 	}
 	replica_view.count = (u16)json_array_size(nodes);
-	replica_view.table = json_pack("{s:O}", "instances", nodes);
+	replica_view.table = utf8_pack("{s:O}", "instances", nodes);
 	return replica_view.table;
 }
 

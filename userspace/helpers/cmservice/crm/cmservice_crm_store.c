@@ -36,7 +36,7 @@ static int local_change(const char *name, const char *value)
 
 	if (!strcmp(base_json_text(values, name), value))
 		return 0;
-	if (*value ? jsontext_set_new(values, name, jsontext_string(value)) :
+	if (*value ? utf8_object_set_new(values, name, utf8_string(value)) :
 		     json_object_del(values, name))
 		return -EINVAL;
 	text = json_dumps(values, JSON_INDENT(1));
@@ -71,7 +71,7 @@ static int local_check(const struct attribute *attribute)
 /* In a cluster without replicas the first write opens the table.  This write changes nothing. */
 static void table_open(const char *socket)
 {
-	json_auto_t *args = json_pack("{s:s, s:s, s:b}", "scope", service_package(),
+	json_auto_t *args = utf8_pack("{s:s, s:s, s:b}", "scope", service_package(),
 				      "name", CONF_ATTR_OWN "open", "transient", true);
 	const struct ipc_call call = { .op = "setattribute", .args = args, .timeout_ns = OPEN_NS };
 	json_auto_t *reply = NULL;

@@ -21,7 +21,7 @@ bool service_family_is_enabled(const struct family *family, const char *head)
 	json_auto_t *units = json_copy(family->members);
 	struct unit_state state;
 
-	json_object_set_new(units, head, json_false());
+	utf8_object_set_new(units, head, json_false());
 	each_unit(units, name)
 		if (service_bus_state(name, &state) >= 0 &&
 		    (!strncmp(state.file, "enabled", strlen("enabled")) ||
@@ -33,7 +33,7 @@ bool service_family_is_enabled(const struct family *family, const char *head)
 /* Return: false if systemd has not told which of the units run. */
 static bool strays_find(const struct family *family, const char *head, json_t *strays)
 {
-	json_auto_t *units = json_pack("{s:b}", head, false);
+	json_auto_t *units = utf8_pack("{s:b}", head, false);
 	struct unit_state state;
 
 	if (!service_family_units(family, units))
@@ -42,7 +42,7 @@ static bool strays_find(const struct family *family, const char *head, json_t *s
 		if (service_bus_state(name, &state) < 0)
 			return false;
 		if (!unit_is_down(&state) && !state.drop_in)
-			json_object_set_new(strays, name, json_false());
+			utf8_object_set_new(strays, name, json_false());
 	}
 	return true;
 }

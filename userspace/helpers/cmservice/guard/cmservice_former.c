@@ -13,7 +13,7 @@
 
 json_t *service_former_units(const char *head, json_t *configured)
 {
-	json_auto_t *family = json_pack("{s:b}", head, true);
+	json_auto_t *family = utf8_pack("{s:b}", head, true);
 	json_t *units = json_object();
 	char path[BASE_PATH_MAX];
 
@@ -21,7 +21,7 @@ json_t *service_former_units(const char *head, json_t *configured)
 	service_members_load(path, family);
 	each_unit(family, unit)
 		if (!json_object_get(configured, unit))
-			json_object_set_new(units, unit, json_true());
+			utf8_object_set_new(units, unit, json_true());
 	return units;
 }
 

@@ -118,7 +118,7 @@ void service_guard_masked_add(const char *head, struct family *family)
 	each_unit(guarded, name)
 		if (json_object_get(family->others, name) && service_bus_state(name, &state) >= 0 &&
 		    !unit_is_loaded(&state))
-			json_object_set_new(family->members, name, json_false());
+			utf8_object_set_new(family->members, name, json_false());
 }
 
 /* A member keeps its guard while it is masked or missing, or while its head is. */
@@ -144,7 +144,7 @@ static void guard_put(struct guards *guards, const char *unit, const char *text)
 
 	if (json_object_get(guards->units, unit))
 		return;
-	json_object_set_new(guards->units, unit, json_true());
+	utf8_object_set_new(guards->units, unit, json_true());
 	base_str_print(path, sizeof(path), "%s/%s.d", guards->directory, unit);
 	if (guards->write)
 		mkdir(path, 0755);
@@ -216,7 +216,7 @@ static void former_heads_forget(const struct guards *guards)
 
 static void head_take(struct guards *guards, const struct conf_package *own, const char *head)
 {
-	json_object_set_new(guards->heads, head, json_true());
+	utf8_object_set_new(guards->heads, head, json_true());
 	guard_take(guards, own, head, NULL);
 }
 
@@ -229,9 +229,9 @@ static void users_take(struct guards *guards, const struct conf_package *own, co
 	service_family_survey(&family, head, reached);
 	each_unit(reached, name) {
 		if (!json_object_get(guards->users, name))
-			json_object_set_new(guards->users, name, json_string(own->name));
+			utf8_object_set_new(guards->users, name, utf8_string(own->name));
 		else if (!base_json_is(guards->users, name, own->name))
-			json_object_set_new(guards->shared, name, json_true());
+			utf8_object_set_new(guards->shared, name, json_true());
 	}
 	service_family_free(&family);
 }
@@ -270,7 +270,7 @@ static void former_take(struct guards *guards, bool known)
 	service_members_load(MEMBERS_HEADS, heads);
 	each_unit(heads, head)
 		if (!json_object_get(guards->heads, head))
-			json_object_set_new(former, head, json_true());
+			utf8_object_set_new(former, head, json_true());
 	if (guards->ask) {
 		each_unit(former, head)
 			json_object_del(heads, head);

@@ -22,7 +22,7 @@
 
 static bool group_ask(struct service *service, const char *op, const char *group)
 {
-	json_auto_t *args = json_pack("{s:s}", "vg", group);
+	json_auto_t *args = utf8_pack("{s:s}", "vg", group);
 	json_auto_t *reply = NULL;
 	const struct ipc_call call = { .op = op, .args = args, .timeout_ns = ACTION_NS };
 	int err = ipc_call_path(IPC_SOCKET_CMLVMD, &call, &reply);

@@ -22,7 +22,7 @@ static json_t *round_run(json_t *args, json_t *results)
 	const struct ipc_call call = { .op = "guest-call", .args = args, .timeout_ns = SILENCE_NS };
 	json_auto_t *reply = NULL;
 	int err = ipc_call_path(IPC_SOCKET_CMCLCONFD, &call, &reply);
-	json_auto_t *failure = json_pack("{s:s+}", "error", "cmclconfd cannot ask it: ",
+	json_auto_t *failure = utf8_pack("{s:s+}", "error", "cmclconfd cannot ask it: ",
 					 json_string_value(reply) ?:
 					 err ? strerror(-err) : "it is not configured");
 	json_t *busy = json_array(), *node;
@@ -31,7 +31,7 @@ static json_t *round_run(json_t *args, json_t *results)
 	json_array_foreach(json_object_get(args, "nodes"), at, node) {
 		json_t *result = json_object_get(reply, json_string_value(node)) ?: failure;
 
-		json_object_set(results, json_string_value(node), result);
+		utf8_object_set(results, json_string_value(node), result);
 		if (err == -EBUSY || base_json_int(result, "code") == EBUSY)
 			json_array_append(busy, node);
 	}
@@ -64,8 +64,8 @@ int service_transfer_ask(const char *domain, const char *request, const char *se
 		return 2;
 	}
 	while (*nodes)
-		json_array_append_new(names, json_string(*nodes++));
-	results = nodes_call(json_pack("{s:s, s:s, s:i, s:O}", "domain", domain, "request", request,
+		json_array_append_new(names, utf8_string(*nodes++));
+	results = nodes_call(utf8_pack("{s:s, s:s, s:i, s:O}", "domain", domain, "request", request,
 				       "timeout_s", (int)timeout_s, "nodes", names));
 	json_object_foreach(results, node, result) {
 		if (base_json_int(result, "code") == EOPNOTSUPP)
@@ -82,7 +82,7 @@ int service_transfer_ask(const char *domain, const char *request, const char *se
 int service_transfer_get(const char *domain, const char *bundle, const char *node)
 {
 	for (int offset = 0; offset <= BUNDLE_MAX; offset += IPC_BYTES_PIECE) {
-		json_auto_t *results = nodes_call(json_pack(
+		json_auto_t *results = nodes_call(utf8_pack(
 			"{s:s, s:s, s:i, s:i, s:[s]}", "domain", domain, "bundle", bundle,
 			"offset", offset, "timeout_s", GET_TIMEOUT_S, "nodes", node));
 		const json_t *result = json_object_get(results, node);

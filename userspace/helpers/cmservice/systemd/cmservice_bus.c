@@ -81,7 +81,7 @@ static json_t *properties_read(sd_bus_message *reply)
 
 	while ((more = sd_bus_message_enter_container(reply, 'e', "sv")) > 0)
 		if (sd_bus_message_read_basic(reply, 's', &name) <= 0 ||
-		    (is_kept(name) ? json_object_set_new(all, name, value_read(reply)) :
+		    (is_kept(name) ? utf8_object_set_new(all, name, value_read(reply)) :
 		     sd_bus_message_skip(reply, "v")) < 0 ||
 		    sd_bus_message_exit_container(reply) < 0)
 			return NULL;
@@ -174,7 +174,7 @@ static int memo_get(json_t **out, const char *unit)
 
 	*out = json_incref(json_object_get(memos, unit));
 	if (!*out && !(err = unit_query(out, unit, "", NULL)))
-		json_object_set(memos, unit, *out);
+		utf8_object_set(memos, unit, *out);
 	return err;
 }
 
@@ -301,7 +301,7 @@ int service_bus_list(const char *unit, const char *name, json_t *set)
 	int err = property_get(&list, unit, SYSTEMD ".Unit", name);
 
 	for (size_t i = 0; i < json_array_size(list); i++)
-		if (json_object_set_new(set, text_at(list, i), json_false()))
+		if (utf8_object_set_new(set, text_at(list, i), json_false()))
 			return -ENOMEM;
 	return err;
 }
@@ -313,7 +313,7 @@ int service_bus_loaded(const char *pattern, json_t *set)
 			1, pattern);
 
 	for (size_t i = 0; i < json_array_size(list); i++)
-		if (json_object_set_new(set, text_at(json_array_get(list, i), LISTED_ID),
+		if (utf8_object_set_new(set, text_at(json_array_get(list, i), LISTED_ID),
 					json_false()))
 			return -ENOMEM;
 	return err;

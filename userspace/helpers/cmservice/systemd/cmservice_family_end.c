@@ -23,7 +23,7 @@ static bool family_recall(struct service *service, struct family *family)
 	service_guard_masked_add(service->unit, family);
 	each_unit(family->members, name)
 		if (!service_guard_is_foreign(name))
-			json_object_set_new(own, name, json_false());
+			utf8_object_set_new(own, name, json_false());
 	json_decref(family->members);
 	family->members = own;
 	return known || service_bus_failed(service);
@@ -97,7 +97,7 @@ static void stops_queue(const struct service *service, json_t *units, json_t *bu
 		if (!service_bus_stopping(&state))
 			service_bus_call("StopUnit", "ss", name, "replace");
 		service_crash_review(service, name, &state);
-		json_object_set_new(busy, name, json_true());
+		utf8_object_set_new(busy, name, json_true());
 		*last = state;
 	}
 }
@@ -205,7 +205,7 @@ static bool units_end(struct service *service, const struct family *family, json
 	copy_load(service, service->unit);
 	each_unit(family->members, name)
 		copy_load(service, name);
-	json_object_set_new(units, service->unit, json_false());
+	utf8_object_set_new(units, service->unit, json_false());
 	/* A socket accepts connections until it has stopped. */
 	while (service_family_units(family, units)) {
 		if (count == json_object_size(units))
@@ -245,7 +245,7 @@ bool service_family_end(struct service *service)
 
 static json_t *units_recall(struct service *service)
 {
-	json_t *units = json_pack("{s:b}", service->unit, false);
+	json_t *units = utf8_pack("{s:b}", service->unit, false);
 	struct family family;
 
 	family_recall(service, &family);
@@ -257,7 +257,7 @@ static json_t *units_recall(struct service *service)
 bool service_family_stop(struct service *service)
 {
 	bool single = service_is_single(service);
-	json_auto_t *units = single ? json_pack("{s:b}", service->unit, false) :
+	json_auto_t *units = single ? utf8_pack("{s:b}", service->unit, false) :
 			     units_recall(service);
 
 	if (single ? !service_unit.stop(service) :

@@ -48,7 +48,7 @@ static void started_add(const struct family *family, const char *unit, json_t *s
 	each_unit(pulled, name) {
 		if (json_object_get(started, name))
 			continue;
-		json_object_set_new(started, name, json_true());
+		utf8_object_set_new(started, name, json_true());
 		if (json_object_get(family->members, name))
 			started_add(family, name, started);
 	}

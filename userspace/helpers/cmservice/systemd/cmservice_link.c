@@ -183,7 +183,7 @@ bool service_bus_wait(const struct unit_state *state, u64 until_ns)
 void service_bus_follow(const char *unit)
 {
 	followed = followed ?: json_object();
-	if (!json_object_get(followed, unit) && !json_object_set_new(followed, unit, json_true()))
+	if (!json_object_get(followed, unit) && !utf8_object_set_new(followed, unit, json_true()))
 		follow_send(unit);
 }
 

@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <base/base_utf8.h>
+
 #define LIST_MAX	(1 << 20)
 #define TEMPLATE	"@.service"
 
@@ -15,9 +17,9 @@ static void words_add(json_t *set, const char *text)
 		char name[UNIT_NAME_SIZE];
 
 		base_str_print(name, sizeof(name), "%.*s", length, text);
-		if (length < UNIT_NAME_SIZE && jsontext_valid(name, strlen(name)) &&
+		if (length < UNIT_NAME_SIZE && base_utf8_valid(name, strlen(name)) &&
 		    !strchr(name, '/') && !json_object_get(set, name))
-			json_object_set_new(set, name, json_false());
+			utf8_object_set_new(set, name, json_false());
 		text += length;
 	}
 }
@@ -93,11 +95,11 @@ static bool member_add(struct family *family, const char *parent, const char *un
 	    (!strcmp(relation, "Wants") && !unit_is_loaded(&state)) ||
 	    (part && is_shared(unit, relation)) ||
 	    (pulled && !serves_only(parent, relation) && is_of_system(family, &state)))
-		return !json_object_set_new(family->others, unit, json_true());
+		return !utf8_object_set_new(family->others, unit, json_true());
 	json_object_del(family->others, unit);
 	if (part)
-		json_object_set_new(family->parts, unit, json_true());
-	return !json_object_set_new(family->members, unit, json_boolean(pulled)) &&
+		utf8_object_set_new(family->parts, unit, json_true());
+	return !utf8_object_set_new(family->members, unit, json_boolean(pulled)) &&
 	       members_add(family, unit) &&
 	       (!unit_is(unit, ".service") || (pulled && !service_unit_is_job(unit)) ||
 		steps_add(family, unit));
@@ -118,7 +120,7 @@ static bool step_add(struct family *family, const char *job, const char *unit, c
 		return true;
 	if (is_of_system(family, &state) || (!state.guarded && !state.drop_in && state.trigger[0] &&
 					     service_family_boots(family, state.trigger)))
-		return !json_object_set_new(family->others, unit, json_true());
+		return !utf8_object_set_new(family->others, unit, json_true());
 	return member_add(family, job, unit, "Triggers");
 }
 
@@ -179,7 +181,7 @@ static bool members_add(struct family *family, const char *unit)
 	if (!strcmp(accept, "yes")) {
 		base_str_print(template, sizeof(template), "%.*s" TEMPLATE,
 			       (int)((strchr(unit, '@') ?: strrchr(unit, '.')) - unit), unit);
-		return !json_object_set_new(family->members, template, json_false());
+		return !utf8_object_set_new(family->members, template, json_false());
 	}
 	if (!service_unit_is_group(unit))
 		return *accept && related_add(family, unit, "Triggers", member_add);
@@ -224,7 +226,7 @@ static void pulled_survey(const struct family *family, const char *unit, json_t 
 		if (json_object_get(reached, name) || service_unit_is_basic(name) ||
 		    (!unit_is(name, ".service") && !conf_unit_is_head(name)))
 			continue;
-		json_object_set_new(reached, name, json_true());
+		utf8_object_set_new(reached, name, json_true());
 		if (is_only_pulled(family, name))
 			pulled_survey(family, name, reached);
 	}
@@ -255,7 +257,7 @@ bool service_family_units(const struct family *family, json_t *units)
 	each_unit(family->members, name)
 		if (unit_is(name, TEMPLATE) ?
 		    service_bus_loaded(unit_instance(name, "*", pattern), units) < 0 :
-		    json_object_set_new(units, name, json_false()))
+		    utf8_object_set_new(units, name, json_false()))
 			return false;
 	return true;
 }

@@ -38,7 +38,7 @@ static void pulled_add(const char *unit, json_t *own, json_t *pulled)
 		    service_bus_state(name, &state) < 0 || !unit_is_loaded(&state) ||
 		    state.guarded || state.drop_in || is_foundation(name))
 			continue;
-		json_object_set_new(pulled, name, json_boolean(!unit_is_down(&state) || state.job));
+		utf8_object_set_new(pulled, name, json_boolean(!unit_is_down(&state) || state.job));
 		pulled_add(name, own, pulled);
 	}
 }
@@ -63,7 +63,7 @@ void service_pulled_mark(const struct service *service, json_t *members)
 	json_auto_t *own = members ? json_copy(members) : json_object(), *pulled = NULL;
 	char mark[BASE_PATH_MAX];
 
-	json_object_set_new(own, service->unit, json_false());
+	utf8_object_set_new(own, service->unit, json_false());
 	pulled = pulled_read(own);
 	mark_print(service, mark);
 	each_unit(pulled, name)
@@ -82,7 +82,7 @@ static json_t *marked_read(const char *mark)
 	glob(pattern, GLOB_NOESCAPE | GLOB_NOSORT, NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		found.gl_pathv[i][strlen(found.gl_pathv[i]) - strlen(".d/") - strlen(mark)] = 0;
-		json_object_set_new(marked, basename(found.gl_pathv[i]), json_true());
+		utf8_object_set_new(marked, basename(found.gl_pathv[i]), json_true());
 	}
 	globfree(&found);
 	return marked;
@@ -128,7 +128,7 @@ static bool leaving_stop(struct service *service, json_t *leaving)
 	service_bus_remember(false);
 	each_unit(leaving, name)
 		if (service_bus_call("StopUnit", "ss", name, "replace") >= 0)
-			json_object_set_new(stopping, name, json_true());
+			utf8_object_set_new(stopping, name, json_true());
 	return service_units_stop(service, stopping);
 }
 
@@ -143,7 +143,7 @@ bool service_pulled_end(struct service *service, json_t *own)
 	leaving = json_copy(marked);
 	each_unit(pulled, name)
 		if (json_is_true(json_object_get(pulled, name)) && !unit_is(name, ".mount"))
-			json_object_set_new(leaving, name, json_true());
+			utf8_object_set_new(leaving, name, json_true());
 	if (!leaving_stop(service, leaving))
 		return false;
 	each_unit(marked, name) {

@@ -70,7 +70,7 @@ static void required_walk(struct walk *walk, const char *parent)
 	json_auto_t *required = json_object(), *triggered = json_object();
 	struct unit_state own, state;
 
-	json_object_set_new(walk->seen, parent, json_true());
+	utf8_object_set_new(walk->seen, parent, json_true());
 	if (service_bus_state(parent, &own) < 0)
 		return;
 	for (size_t i = 0; i < sizeof(relations) / sizeof(relations[0]); i++)

@@ -168,7 +168,7 @@ void service_unit_refusal_reset(const char *unit)
 static void refusal_undo(struct service *service, const struct unit_state *state)
 {
 	if (!service->unit_began && !state->job && !strcmp(state->active, "inactive")) {
-		json_auto_t *own = json_pack("{s:b}", service->unit, false);
+		json_auto_t *own = utf8_pack("{s:b}", service->unit, false);
 		struct service copy = *service;
 
 		service_unit_permit(service, false);

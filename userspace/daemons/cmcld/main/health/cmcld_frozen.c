@@ -36,7 +36,7 @@ static void cgroup_examine(const char *package, const char *cgroup, void *found)
 	char by[BASE_PATH_MAX];
 
 	if (!json_object_get(found, package) && assist_frozen_by(cgroup, by))
-		json_object_set_new(found, package, json_string(by));
+		utf8_object_set_new(found, package, utf8_string(by));
 }
 
 /* @found: cgroups by package, or NULL. */
@@ -49,7 +49,7 @@ static void overdue_set(struct cmcld_frozen *frozen, json_t *found)
 	json_object_foreach(found, name, cgroup) {
 		if (!*name)
 			continue;
-		json_array_append_new(overdue, json_pack("{s:s, s:s}", "name", name, "cgroup",
+		json_array_append_new(overdue, utf8_pack("{s:s, s:s}", "name", name, "cgroup",
 							 json_string_value(cgroup)));
 		/* After the end there is no log. */
 		if (!frozen->aside.ended && !base_json_named(frozen->overdue, name))

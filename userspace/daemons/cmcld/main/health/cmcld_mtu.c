@@ -123,7 +123,7 @@ void cmcld_mtu_report(struct cmcld_mtu *mtu, json_t *status)
 	json_array_foreach(json_object_get(status, "nodes"), i, node)
 		if (*mtu->target[i].lost && base_json_is(node, "name", mtu->target[i].name))
 			json_object_set_new(node, "large_packets_lost",
-					    json_string(mtu->target[i].lost));
+					    utf8_string(mtu->target[i].lost));
 	pthread_mutex_unlock(&mtu->aside.lock);
 }
 

@@ -118,9 +118,9 @@ void cmcld_space_report(struct cmcld_space *space, json_t *status)
 		if (!base_json_is(status, "self", base_json_text(node, "name")))
 			continue;
 		if (*space->text)
-			json_object_set_new(node, "low_space", json_string(space->text));
+			json_object_set_new(node, "low_space", utf8_string(space->text));
 		if (*space->unwritable)
-			json_object_set_new(node, "unwritable", json_string(space->unwritable));
+			json_object_set_new(node, "unwritable", utf8_string(space->unwritable));
 	}
 	pthread_mutex_unlock(&space->aside.lock);
 }

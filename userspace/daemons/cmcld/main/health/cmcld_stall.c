@@ -132,8 +132,8 @@ json_t *cmcld_stall_of_cluster(const struct cmcld_snapshot *snapshot, json_t *js
 	if (!snapshot->stuck && !awaits_nodes(snapshot))
 		return json;
 	if (!strcmp(stall_print(snapshot, text), AWAIT_NODES))
-		json_object_set_new(json, "stuck_remedy", json_string(AWAIT_NODES "."));
-	json_object_set_new(json, "stuck", json_string(text));
+		json_object_set_new(json, "stuck_remedy", utf8_string(AWAIT_NODES "."));
+	json_object_set_new(json, "stuck", utf8_string(text));
 	return json;
 }
 
@@ -145,13 +145,13 @@ json_t *cmcld_stall_of_node(const struct cmcld_snapshot *snapshot, int index, js
 
 	if (*snapshot->node[index].disk_fault)
 		json_object_set_new(json, "disk_fault",
-				    json_string(snapshot->node[index].disk_fault));
+				    utf8_string(snapshot->node[index].disk_fault));
 	if (!lost)
 		return json;
 	names = json_array();
 	for (u16 i = 0; i < cluster->node_count; i++)
 		if (lost >> i & 1)
-			json_array_append_new(names, json_string(cluster->node[i].name));
+			json_array_append_new(names, utf8_string(cluster->node[i].name));
 	json_object_set_new(json, "no_session", names);
 	return json;
 }
@@ -159,9 +159,9 @@ json_t *cmcld_stall_of_node(const struct cmcld_snapshot *snapshot, int index, js
 static void unknown_set(json_t *object)
 {
 	if (json_object_get(object, "status"))
-		json_object_set_new(object, "status", json_string("unknown"));
+		json_object_set_new(object, "status", utf8_string("unknown"));
 	if (json_object_get(object, "state"))
-		json_object_set_new(object, "state", json_string("unknown"));
+		json_object_set_new(object, "state", utf8_string("unknown"));
 }
 
 static void parts_unknown_set(json_t *package)
@@ -185,9 +185,9 @@ static void failure_tell(const struct cmcld_snapshot *snapshot, json_t *package)
 	parts_unknown_set(package);
 	json_array_foreach(json_object_get(package, "services"), at, service)
 		if (json_is_true(json_object_get(service, "failed")))
-			json_object_set_new(service, "status", json_string("down"));
+			json_object_set_new(service, "status", utf8_string("down"));
 	if (cmcld_stall_tie_print(snapshot, text))
-		json_object_set_new(package, "why", json_sprintf(
+		json_object_set_new(package, "why", utf8_sprintf(
 			"%s; its halt waits, because %s",
 			json_string_value(json_object_get(package, "why")), text));
 }
@@ -201,7 +201,7 @@ json_t *cmcld_stall_of_package(const struct cmcld_snapshot *snapshot, int index,
 	if (snapshot->observed[index] || (!snapshot->stalled && !snapshot->overdue))
 		return json;
 	stall_print(snapshot, text);
-	json_object_set_new(json, "why", json_sprintf("its state is not known: %s", text));
+	json_object_set_new(json, "why", utf8_sprintf("its state is not known: %s", text));
 	unknown_set(json);
 	parts_unknown_set(json);
 	return json;

@@ -39,7 +39,7 @@ static json_t *hex(u64 number)
 	char text[20];
 
 	snprintf(text, sizeof(text), "%016" PRIx64, number);
-	return json_string(text);
+	return utf8_string(text);
 }
 
 static const char *node_name(const struct conf *conf, u16 id)
@@ -53,7 +53,7 @@ static json_t *name_or_null(const struct conf *conf, u16 id)
 {
 	const char *name = node_name(conf, id);
 
-	return name ? json_string(name) : json_null();
+	return name ? utf8_string(name) : json_null();
 }
 
 /* ---- cluster ---- */
@@ -76,7 +76,7 @@ static const char *cluster_status(const struct cmcld_snapshot *snapshot)
 static json_t *wait_json(const struct cmcld_snapshot *snapshot)
 {
 	const struct cmcld_wait *wait = &snapshot->wait;
-	json_t *out = json_pack("{s:s, s:s}", "for", wait->what, "remedy", wait->remedy);
+	json_t *out = utf8_pack("{s:s, s:s}", "for", wait->what, "remedy", wait->remedy);
 
 	if (out && wait->until_ns > snapshot->t_ns)
 		json_object_set_new(out, "remaining_ns", json_integer((json_int_t)(
@@ -89,7 +89,7 @@ static json_t *cluster_json(const struct cmcld_snapshot *snapshot)
 	const struct conf_cluster *cluster = &snapshot->conf->cluster;
 	json_t *out;
 
-	out = json_pack("{s:s, s:s, s:s, s:I, s:I, s:o, s:I, s:I, s:I, s:I}",
+	out = utf8_pack("{s:s, s:s, s:s, s:I, s:I, s:o, s:I, s:I, s:I, s:I}",
 			"name", cluster->name, "status", cluster_status(snapshot),
 			"phase", cmcld_phase_name(snapshot->phase),
 			"generation", (json_int_t)cluster->generation,
@@ -145,7 +145,7 @@ static json_t *path_json(const struct conf *conf, const struct cmcld_path *path)
 	const struct conf_node *peer = conf_node_by_id(conf, path->peer);
 	const char *why = path->words ? core_words_reason(path->words) : "";
 
-	return json_pack("{s:s, s:i, s:s, s:s, s:s, s:I, s:I, s:I, s:s*, s:s*}",
+	return utf8_pack("{s:s, s:i, s:s, s:s, s:s, s:I, s:I, s:I, s:s*, s:s*}",
 			 "peer", peer ? peer->name : "", "path", path->path,
 			 "local", path->local, "remote", path->remote,
 			 "state", path->state, "rtt_ns", (json_int_t)path->rtt_ns,
@@ -175,7 +175,7 @@ static json_t *conflict_json(const struct conf *conf, const struct member_confli
 
 	if (!conflict->cause)
 		return NULL;
-	return json_pack("{s:s, s:s, s:I, s:I}", "cause", causes[conflict->cause],
+	return utf8_pack("{s:s, s:s, s:I, s:I}", "cause", causes[conflict->cause],
 			 "with", node_name(conf, conflict->with),
 			 "generation", (json_int_t)conflict->generation,
 			 "their_generation", (json_int_t)conflict->their_generation);
@@ -188,7 +188,7 @@ static json_t *node_json(const struct cmcld_snapshot *snapshot, int index,
 	const struct cmcld_snapshot_node *state = &snapshot->node[index];
 	bool runs = state->state == CMCLD_NODE_RUNNING || state->state == CMCLD_NODE_JOINING;
 
-	return json_pack("{s:s, s:i, s:s, s:s, s:o, s:b, s:b, s:s*, s:o, s:o*, s:o*, s:o, s:o*}",
+	return utf8_pack("{s:s, s:i, s:s, s:s, s:o, s:b, s:b, s:s*, s:o, s:o*, s:o*, s:o, s:o*}",
 			 "name", node->name, "id", node->id,
 			 "status", node_status(state->state, snapshot->isolated.now),
 			 "state", cmcld_node_state_name(state->state),
@@ -209,7 +209,7 @@ json_t *cmcld_json_nodes(const struct cmcld_snapshot *snapshot)
 	int i;
 
 	for (i = 0; i < snapshot->conf->cluster.node_count; i++)
-		json_array_append_new(list, json_pack(
+		json_array_append_new(list, utf8_pack(
 			"{s:s, s:s, s:s, s:o*}", "name", snapshot->conf->cluster.node[i].name,
 			"status", node_status(snapshot->node[i].state, snapshot->isolated.now),
 			"state", cmcld_node_state_name(snapshot->node[i].state),
@@ -233,9 +233,9 @@ static json_t *services_json(const struct conf_package *package,
 		const struct conf_service *service = &package->service[i];
 		const char *up = status->failing >> i & 1 ? "restarting" : "up";
 		json_t *limit = service->restart == CONF_RESTART_UNLIMITED ?
-				json_string("unlimited") : json_integer(service->restart);
+				utf8_string("unlimited") : json_integer(service->restart);
 
-		json_array_append_new(list, json_pack(
+		json_array_append_new(list, utf8_pack(
 			"{s:s, s:s, s:o, s:i, s:b}", "name", service->name,
 			"status", status->state == PKG_RUNNING ? up : "down",
 			"max_restarts", limit,
@@ -265,7 +265,7 @@ static void address_trouble_json(json_t *out, const struct conf *conf,
 	char why[200];
 
 	if (trouble->state == ASSIST_ADDRESS_SOURCE_FAILED) {
-		json_object_set_new(out, "source_error", json_string(trouble->text));
+		json_object_set_new(out, "source_error", utf8_string(trouble->text));
 		return;
 	}
 	base_str_print(why, sizeof(why), "%s", trouble->text);
@@ -279,8 +279,8 @@ static void address_trouble_json(json_t *out, const struct conf *conf,
 		json_object_set_new(out, "closed_long",
 				    json_boolean(trouble->state == ASSIST_ADDRESS_CLOSED_LONG));
 	}
-	json_object_set_new(out, "status", json_string(status));
-	json_object_set_new(out, "why", json_string(why));
+	json_object_set_new(out, "status", utf8_string(status));
+	json_object_set_new(out, "why", utf8_string(why));
 }
 
 static json_t *addresses_json(const struct cmcld_snapshot *snapshot,
@@ -300,7 +300,7 @@ static json_t *addresses_json(const struct cmcld_snapshot *snapshot,
 			continue;
 		address_text(&package->address[i].subnet, subnet);
 		address_text(&package->address[i].address, text);
-		item = json_pack("{s:s, s:s, s:s}", "subnet", subnet, "address", text,
+		item = utf8_pack("{s:s, s:s, s:s}", "subnet", subnet, "address", text,
 				 "status", status->node ? "up" : "down");
 		trouble = address_trouble(snapshot, status, &package->address[i].address);
 		if (trouble)
@@ -320,14 +320,14 @@ static json_t *subnets_json(const struct conf_package *package)
 
 	for (i = 0; i < package->address_count; i++) {
 		address_text(&package->address[i].subnet, text);
-		json_object_set_new(seen, text, json_true());
+		utf8_object_set_new(seen, text, json_true());
 	}
 	for (i = 0; i < package->monitored_count; i++) {
 		address_text(&package->monitored[i].subnet, text);
-		json_object_set_new(seen, text, json_true());
+		utf8_object_set_new(seen, text, json_true());
 	}
 	json_object_foreach(seen, name, value)
-		json_array_append_new(list, json_string(name));
+		json_array_append_new(list, utf8_string(name));
 	json_decref(seen);
 	return list;
 }
@@ -341,7 +341,7 @@ static void monitored_add(json_t *out, const struct conf_package *package)
 	for (int i = 0; i < package->monitored_count; i++) {
 		address_text(&package->monitored[i].subnet, text);
 		json_array_append_new(json_object_get(out, "monitored_subnets"),
-				      json_pack("{s:s}", "name", text));
+				      utf8_pack("{s:s}", "name", text));
 	}
 }
 
@@ -359,7 +359,7 @@ static json_t *package_nodes_json(const struct conf_package *package,
 	for (i = 0; i < package->node_count; i++) {
 		const struct conf_package_node *node = &package->node[i];
 
-		json_array_append_new(list, json_pack(
+		json_array_append_new(list, utf8_pack(
 			"{s:s, s:i, s:b, s:b}", "name", node->name, "order", i,
 			"switching", (int)switching(status, node->id),
 			"current", (int)(status->node && status->node == node->id)));
@@ -385,7 +385,7 @@ static json_t *package_json(const struct cmcld_snapshot *snapshot, int index,
 	char why[CMCLD_WHY_MAX];
 
 	cmcld_why_print(conf, (u16)index, status, why);
-	return json_pack("{s:s, s:s, s:s, s:b, s:o, s:s, s:s, s:s, s:s, s:s,"
+	return utf8_pack("{s:s, s:s, s:s, s:b, s:o, s:s, s:s, s:s, s:s, s:s,"
 			 " s:I, s:o, s:o, s:o, s:o, s:o, s:o, s:s, s:s, s:o}",
 			 "name", package->name,
 			 "status", pkg_status_name(status->status),
@@ -403,7 +403,7 @@ static json_t *package_json(const struct cmcld_snapshot *snapshot, int index,
 			 "storage", cmcld_json_storage(conf, package,
 						       status->state == PKG_RUNNING),
 			 "nodes", package_nodes_json(package, status),
-			 "description", json_string(conf_text(conf, package->description)),
+			 "description", utf8_string(conf_text(conf, package->description)),
 			 "run_script", conf_text(conf, package->run_script),
 			 "halt_script", conf_text(conf, package->halt_script),
 			 "subnets", subnets_json(run));
@@ -434,7 +434,7 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 		cmcld_json_package_placement(package, snapshot, (u16)i);
 		cmcld_manual_of_package(snapshot, i, package);
 		json_object_set_new(package, "cause",
-				    json_string(cmcld_why_id(&snapshot->package[i])));
+				    utf8_string(cmcld_why_id(&snapshot->package[i])));
 		cmcld_json_outlook(package, snapshot, (u16)i);
 		json_array_append_new(list, cmcld_stall_of_package(snapshot, i, package));
 	}
@@ -451,12 +451,12 @@ json_t *cmcld_json_holds(const struct cmcld_snapshot *snapshot)
 	for (i = 0; i < snapshot->hold_count; i++) {
 		const struct hold_status *hold = &snapshot->hold[i];
 
-		json_array_append_new(list, json_pack(
+		json_array_append_new(list, utf8_pack(
 			"{s:s, s:o, s:o, s:o, s:o, s:s}",
 			"kind", hold_kind_name(hold->thing.kind),
-			"id", json_string(hold->thing.id), "name", json_string(hold->thing.name),
+			"id", utf8_string(hold->thing.id), "name", utf8_string(hold->thing.name),
 			"node", name_or_null(snapshot->conf, hold->node),
-			"for", json_string(hold->thing.purpose),
+			"for", utf8_string(hold->thing.purpose),
 			"state", hold_state_name(hold->state)));
 	}
 	return list;
@@ -476,7 +476,7 @@ static json_t *late_json(const struct nl_stats *stats)
 		json_t *below = stats->late[i].below_ns == ~0ULL ? json_null() :
 				json_integer((json_int_t)stats->late[i].below_ns);
 
-		json_array_append_new(late, json_pack("{s:o, s:I}", "below_ns", below,
+		json_array_append_new(late, utf8_pack("{s:o, s:I}", "below_ns", below,
 						      "count", (json_int_t)stats->late[i].count));
 	}
 	return late;
@@ -488,9 +488,9 @@ static json_t *heartbeat_json(const struct nl_stats *stats, const struct conf *c
 	int drop;
 
 	for (drop = CORE_DROP_NONE + 1; drop < CORE_DROP_COUNT; drop++)
-		json_object_set_new(refused, core_drop_name((enum core_drop)drop),
+		utf8_object_set_new(refused, core_drop_name((enum core_drop)drop),
 				    json_integer((json_int_t)stats->dropped[drop]));
-	return json_pack("{s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:o}",
+	return utf8_pack("{s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:o}",
 			 "sent", (json_int_t)stats->sent,
 			 "received", (json_int_t)stats->received,
 			 "send_errors", (json_int_t)stats->send_errors,
@@ -510,7 +510,7 @@ static json_t *isolation_json(const struct cmcld_snapshot *snapshot)
 
 	if (!timeout_ns && !own->now)
 		return NULL;
-	return json_pack("{s:I, s:s, s:s*, s:s*, s:b, s:I, s:I, s:I, s:I, s:I, s:I}",
+	return utf8_pack("{s:I, s:s, s:s*, s:s*, s:b, s:I, s:I, s:I, s:I, s:I, s:I}",
 			 "timeout_ns", (json_int_t)timeout_ns,
 			 "mode", core_mode_name(own->kernel.mode),
 			 "obstacle", *own->obstacle ? own->obstacle : NULL,
@@ -535,16 +535,16 @@ json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
 		cmcld_json_fence_node(snapshot, i, node);
 		if (*snapshot->attributes_unsaved && conf->cluster.node[i].id == snapshot->self)
 			json_object_set_new(node, "attributes_unsaved",
-					    json_string(snapshot->attributes_unsaved));
+					    utf8_string(snapshot->attributes_unsaved));
 		if (snapshot->node[i].standby)
 			json_object_set_new(node, "standby", json_true());
 		if (*snapshot->node[i].duplicate)
 			json_object_set_new(node, "duplicate",
-					    json_string(snapshot->node[i].duplicate));
+					    utf8_string(snapshot->node[i].duplicate));
 		json_array_append_new(nodes, cmcld_json_node_placement(
 			cmcld_resources_of_node(snapshot, i, node), snapshot, (u16)i));
 	}
-	return json_pack("{s:o, s:s, s:I, s:I, s:b, s:i, s:b, s:I, s:I, s:o, s:o, s:o,"
+	return utf8_pack("{s:o, s:s, s:I, s:I, s:b, s:i, s:b, s:I, s:I, s:o, s:o, s:o,"
 			 " s:o, s:o*}",
 			 "cluster", cmcld_stall_of_cluster(snapshot, cluster_json(snapshot)),
 			 "self", node_name(conf, snapshot->self),

@@ -38,7 +38,7 @@ json_t *cmcld_json_quorum_server(const struct cmcld_snapshot *snapshot)
 	const struct net_qs_status *qs = &snapshot->qs;
 	enum member_refusal refusal = refusal_of(snapshot);
 
-	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:b, s:s*, s:o*, s:s*}",
+	return utf8_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:b, s:s*, s:o*, s:s*}",
 			 "name", conf_text(conf, conf->cluster.qs.host),
 			 "status", qs->state == NET_QS_UP && !refusal ? "up" : "down",
 			 "state", state_name(snapshot),
@@ -46,7 +46,7 @@ json_t *cmcld_json_quorum_server(const struct cmcld_snapshot *snapshot)
 			 "why", refusal ? cmcld_tie_refusal_why(refusal) : qs->why,
 			 "arbiter", (int)(core_view_arbiter(&snapshot->view) != 0),
 			 "address_down", *qs->address_down ? qs->address_down : NULL,
-			 "space_low", *qs->space ? json_string(qs->space) : NULL,
+			 "space_low", *qs->space ? utf8_string(qs->space) : NULL,
 			 "refusal", refusal_names[refusal]);
 }
 
@@ -60,7 +60,7 @@ json_t *cmcld_json_lock_lun(const struct cmcld_snapshot *snapshot)
 
 	if (refusal && !*why)
 		why = cmcld_tie_refusal_why(refusal);
-	return json_pack("{s:s, s:s, s:s, s:s, s:b, s:I, s:I, s:s*}",
+	return utf8_pack("{s:s, s:s, s:s, s:s, s:b, s:I, s:I, s:s*}",
 			 "name", conf_text(conf, conf_node_by_id(conf, snapshot->self)->lock_lun),
 			 "status", lun->state == NET_QS_UP && !*why ? "up" : "down",
 			 "state", state_name(snapshot), "why", why,

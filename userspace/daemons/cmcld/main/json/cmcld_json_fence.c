@@ -5,7 +5,7 @@ void cmcld_json_fence_cluster(const struct cmcld_snapshot *snapshot, json_t *clu
 {
 	if (!conf_has_fence_device(snapshot->conf))
 		return;
-	json_object_set_new(cluster, "fencing", json_pack(
+	json_object_set_new(cluster, "fencing", utf8_pack(
 		"{s:s, s:b, s:o*}",
 		"policy", conf_fence_policy_names[snapshot->conf->cluster.fencing.policy],
 		"arbiter", core_view_by_power(&snapshot->view),
@@ -20,8 +20,8 @@ static json_t *device_json(u8 index, const char *agent, const struct cmcld_devic
 	};
 	json_int_t stop_ns = (json_int_t)status->stop_ns;
 
-	return json_pack("{s:o, s:s, s:s, s:s*, s:o*, s:b}",
-			 "name", json_sprintf("%d", index + 1), "agent", agent,
+	return utf8_pack("{s:o, s:s, s:s, s:s*, s:o*, s:b}",
+			 "name", utf8_sprintf("%d", index + 1), "agent", agent,
 			 "status", states[status->state], "why", *status->why ? status->why : NULL,
 			 "stop_ns", stop_ns ? json_integer(stop_ns) : NULL,
 			 "measured", status->measured);
@@ -44,7 +44,7 @@ void cmcld_json_fence_node(const struct cmcld_snapshot *snapshot, int index, jso
 		json_array_append_new(devices, device_json(
 			i, conf_fence_name(snapshot->conf, &configured->fence[i]),
 			&fenced->device[i]));
-	json_object_update_new(node, json_pack("{s:o, s:s*, s:s*}", "fence_devices", devices,
+	json_object_update_new(node, utf8_pack("{s:o, s:s*, s:s*}", "fence_devices", devices,
 					       "fencing", names[fenced->fencing],
 					       "fencing_why", *fenced->why ? fenced->why : NULL));
 }

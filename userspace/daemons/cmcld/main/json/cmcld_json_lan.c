@@ -11,7 +11,7 @@ static json_t *address_json(const struct conf_address *address)
 	char text[CONF_ADDRESS_TEXT_MAX];
 
 	conf_address_print(address, text);
-	return json_string(text);
+	return utf8_string(text);
 }
 
 static const char *status_word(const struct lan_state *lan, u8 i)
@@ -73,7 +73,7 @@ json_t *cmcld_json_interfaces(const struct cmcld_snapshot *snapshot, int index,
 			const struct conf_interface_address *address = &all[i].address[k];
 			const struct conf_subnet *subnet = &cluster->subnet[address->subnet];
 
-			json_array_append_new(list, json_pack(
+			json_array_append_new(list, utf8_pack(
 				"{s:s, s:o, s:s, s:b, s:o, s:s*, s:s*, s:s*, s:s*}",
 				"name", all[i].name,
 				"address", address_json(&address->address),
@@ -95,11 +95,11 @@ static json_t *standby_json(const struct conf_node *node, const struct lan_state
 
 	for (u8 i = 0; lan->layout && i < node->interface_count; i++) {
 		if (conf_interface_subnets(&node->interface[i]) & lan->lan[own])
-			json_array_append_new(covers, json_string(node->interface[i].name));
+			json_array_append_new(covers, utf8_string(node->interface[i].name));
 		if (i != own && lan->at[i] == own)
 			carries = node->interface[i].name;
 	}
-	return json_pack("{s:s, s:s, s:s*, s:s*, s:o, s:s*}", "name", node->interface[own].name,
+	return utf8_pack("{s:s, s:s, s:s*, s:s*, s:o, s:s*}", "name", node->interface[own].name,
 			 "status", status_word(lan, own), "why", why_down(lan, own),
 			 "carries", carries, "covers", covers, "dead_port", dead_port(lan, own));
 }
@@ -125,7 +125,7 @@ json_t *cmcld_json_subnets(const struct cmcld_snapshot *snapshot, int index)
 
 	for (u16 s = 0; list && s < cluster->subnet_count; s++)
 		if (configured >> s & 1)
-			json_array_append_new(list, json_pack(
+			json_array_append_new(list, utf8_pack(
 				"{s:o, s:s, s:s*}",
 				"name", address_json(&cluster->subnet[s].network),
 				"status", lan->up >> s & 1 ? "up" : "down",

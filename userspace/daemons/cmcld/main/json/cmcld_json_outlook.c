@@ -8,7 +8,7 @@
 static void text_add(json_t *out, const char *name, const char *text)
 {
 	if (text)
-		json_object_set_new(out, name, json_string(text));
+		utf8_object_set_new(out, name, utf8_string(text));
 }
 
 static const char *node_name(const struct cmcld_snapshot *snapshot, u16 id)

@@ -29,7 +29,7 @@ static json_t *amount_json(u64 amount)
 static void append(json_t *out, const char *list, json_t *item)
 {
 	if (!json_object_get(out, list))
-		json_object_set_new(out, list, json_array());
+		utf8_object_set_new(out, list, json_array());
 	json_array_append_new(json_object_get(out, list), item);
 }
 
@@ -41,7 +41,7 @@ static void add_waits(json_t *out, const struct conf *conf, u16 index,
 	if (status->waits.result == PKG_DONE)
 		return;
 	cmcld_why_obstacle(conf, index, &status->waits, text);
-	json_object_set_new(out, "waits", json_string(text));
+	json_object_set_new(out, "waits", utf8_string(text));
 }
 
 static void add_outside(json_t *out, const struct conf *conf, u16 index,
@@ -52,8 +52,8 @@ static void add_outside(json_t *out, const struct conf *conf, u16 index,
 	if (!status->active_count)
 		return;
 	cmcld_why_obstacle(conf, index, &status->active, text);
-	json_object_set_new(out, "outside", status->active_count == 1 ? json_string(text) :
-			    json_sprintf("%s (the first of %u such nodes)", text,
+	json_object_set_new(out, "outside", status->active_count == 1 ? utf8_string(text) :
+			    utf8_sprintf("%s (the first of %u such nodes)", text,
 					 status->active_count));
 }
 
@@ -67,14 +67,14 @@ static json_t *instance_json(const struct conf *conf, u16 index, const char *nod
 	for (u8 i = 0; i < conf->package[index].service_count; i++)
 		restarts += status->restarts[i];
 	cmcld_why_print(conf, index, status, why);
-	out = json_pack("{s:s, s:s, s:s, s:s, s:I, s:I}", "name", node,
+	out = utf8_pack("{s:s, s:s, s:s, s:s, s:I, s:I}", "name", node,
 			"status", pkg_status_name(status->status),
 			"state", cmcld_json_package_state(status), "why", why,
 			"run", (json_int_t)status->run, "restarts", restarts);
 	add_waits(out, conf, index, status);
 	if (conf_promotable(conf, &conf->package[index]) < 0)
 		return out;
-	json_object_set_new(out, "role", json_string(conf_replica_role_name(status->role)));
+	json_object_set_new(out, "role", utf8_string(conf_replica_role_name(status->role)));
 	json_object_set_new(out, "score", status->score == CONF_NO_SCORE ? json_null() :
 			    json_integer(status->score));
 	return out;
@@ -107,14 +107,14 @@ static void add_report(json_t *out, const struct replica_report *report)
 	};
 
 	if (*report->state)
-		json_object_set_new(out, "replica_state", json_string(report->state));
+		json_object_set_new(out, "replica_state", utf8_string(report->state));
 	if (*report->detail)
-		json_object_set_new(out, "detail", json_string(report->detail));
+		json_object_set_new(out, "detail", utf8_string(report->detail));
 	for (int i = 0; i < REPORT_NUMBERS; i++)
 		if (report->number[i] >= 0)
-			json_object_set_new(out, names[i], json_integer(report->number[i]));
+			utf8_object_set_new(out, names[i], json_integer(report->number[i]));
 	if (*report->problem)
-		json_object_set_new(out, "degraded", json_string(report->problem));
+		json_object_set_new(out, "degraded", utf8_string(report->problem));
 	if (report->critical)
 		json_object_set_new(out, "critical", json_true());
 }
@@ -127,7 +127,7 @@ static void add_agent(json_t *out, const struct conf *conf, const struct conf_pa
 
 	if (item)
 		json_object_set_new(out, "replica_agent",
-				    json_string(conf_text(conf, item->value)));
+				    utf8_string(conf_text(conf, item->value)));
 }
 
 static void add_instances(json_t *out, const struct cmcld_snapshot *snapshot, u16 index)
@@ -171,13 +171,13 @@ json_t *cmcld_json_package_placement(json_t *out, const struct cmcld_snapshot *s
 	const char *cause = cmcld_why_cause(conf, status);
 
 	if (replicas)
-		json_object_set_new(out, "primary_of", json_string(replicas->name));
+		json_object_set_new(out, "primary_of", utf8_string(replicas->name));
 	if (package->priority)
 		json_object_set_new(out, "priority", json_integer(package->priority));
 	if (package->recovery_policy == CONF_RECOVERY_AUTOMATIC)
-		json_object_set_new(out, "recovery_policy", json_string("automatic"));
+		json_object_set_new(out, "recovery_policy", utf8_string("automatic"));
 	if (status->recovery || status->retry_s)
-		json_object_set_new(out, "recovery", json_string(cmcld_why_recovery_id(status)));
+		json_object_set_new(out, "recovery", utf8_string(cmcld_why_recovery_id(status)));
 	if (status->reset_pending)
 		json_object_set_new(out, "reset_pending", json_true());
 	if (snapshot->t_ns < status->start_due_ns)
@@ -185,13 +185,13 @@ json_t *cmcld_json_package_placement(json_t *out, const struct cmcld_snapshot *s
 	if (status->untried)
 		json_object_set_new(out, "untried", json_true());
 	if (cause)
-		json_object_set_new(out, "caused_by", json_string(cause));
+		json_object_set_new(out, "caused_by", utf8_string(cause));
 	add_waits(out, conf, index, status);
 	add_outside(out, conf, index, status);
 	for (u8 i = 0; i < package->placement.dependency_count; i++) {
 		const struct conf_dependency *own = &package->placement.dependency[i];
 
-		append(out, "dependencies", json_pack(
+		append(out, "dependencies", utf8_pack(
 			"{s:s, s:s, s:s, s:s, s:b}", "name", own->name,
 			"package", conf->package[own->package].name,
 			"condition", own->down ? "DOWN" : "UP",
@@ -201,12 +201,12 @@ json_t *cmcld_json_package_placement(json_t *out, const struct cmcld_snapshot *s
 	for (u8 i = 0; i < package->placement.preference_count; i++) {
 		const struct conf_preference *own = &package->placement.preference[i];
 
-		append(out, "preferences", json_pack("{s:s, s:s}", "name", own->name,
+		append(out, "preferences", utf8_pack("{s:s, s:s}", "name", own->name,
 						     "prefer", own->away ? "away_from" : "with"));
 	}
 	for (u8 c = 0; c < capacities->count; c++)
 		append(out, "weights",
-		       json_pack("{s:s, s:o}", "name", capacities->entry[c].name,
+		       utf8_pack("{s:s, s:o}", "name", capacities->entry[c].name,
 				 "value", amount_json(package->placement.weight[c])));
 	if (package->type != CONF_FAILOVER)
 		add_instances(out, snapshot, index);
@@ -219,10 +219,10 @@ json_t *cmcld_json_node_placement(json_t *out, const struct cmcld_snapshot *snap
 	const struct conf_node_placement *own = &cluster->node[index].placement;
 
 	if (own->site[0])
-		json_object_set_new(out, "site", json_string(own->site));
+		json_object_set_new(out, "site", utf8_string(own->site));
 	for (u8 c = 0; c < cluster->placement.capacities.count; c++)
 		if (own->capacity[c] != CONF_NO_AMOUNT)
-			append(out, "capacities", json_pack(
+			append(out, "capacities", utf8_pack(
 				"{s:s, s:o, s:o}",
 				"name", cluster->placement.capacities.entry[c].name,
 				"limit", amount_json(own->capacity[c]),

@@ -12,7 +12,7 @@ static void add(json_t *list, const struct conf_address *address)
 		return;
 	conf_address_print(address, text);
 	if (!base_json_has(list, text))
-		json_array_append_new(list, json_string(text));
+		json_array_append_new(list, utf8_string(text));
 }
 
 static void add_within(json_t *list, const struct conf_interface *interface, u32 subnets)

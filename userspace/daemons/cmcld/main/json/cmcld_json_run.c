@@ -21,11 +21,11 @@ static void storage_add(json_t *list, struct conf_outline outline,
 
 	for (u32 at = 0; conf_outline_next(outline, &at, &part); ) {
 		if (part.kind == CONF_PART_DIRECTORY && kind->flags & CONF_STORAGE_FS)
-			json_object_set_new(one, "directory", json_string(part.text));
+			json_object_set_new(one, "directory", utf8_string(part.text));
 		if (part.kind != kind->part)
 			continue;
-		one = json_pack("{s:s, s:o, s:s}", "kind", kind->name,
-				"name", json_string(conf_part_name(&part)),
+		one = utf8_pack("{s:s, s:o, s:s}", "kind", kind->name,
+				"name", utf8_string(conf_part_name(&part)),
 				"status", is_up ? "up" : "down");
 		json_array_append_new(list, one);
 	}
@@ -42,8 +42,8 @@ void cmcld_json_run(json_t *out, struct conf_outline outline, bool is_up)
 	for (u32 at = 0; conf_outline_next(outline, &at, &part); ) {
 		if (part.kind != CONF_PART_SCRIPTS)
 			continue;
-		json_object_set_new(out, "run_script", json_string(part.text));
-		json_object_set_new(out, "halt_script", json_string(part.more));
+		json_object_set_new(out, "run_script", utf8_string(part.text));
+		json_object_set_new(out, "halt_script", utf8_string(part.more));
 	}
 }
 

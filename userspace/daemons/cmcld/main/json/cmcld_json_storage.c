@@ -12,8 +12,8 @@ static json_t *directory_of(const struct conf *conf, const struct conf_package *
 	while ((item = conf_item_next(conf, package, item, NULL)) &&
 	       conf_item_role(item) == CONF_ITEM_OF_STEP)
 		if (!strcmp(conf_item_keyword(item), "fs_directory"))
-			return json_string(conf_text(conf, item->value));
-	return json_string("");
+			return utf8_string(conf_text(conf, item->value));
+	return utf8_string("");
 }
 
 json_t *cmcld_json_storage(const struct conf *conf, const struct conf_package *package,
@@ -25,7 +25,7 @@ json_t *cmcld_json_storage(const struct conf *conf, const struct conf_package *p
 		const struct conf_item *item = NULL;
 
 		while ((item = conf_item_next(conf, package, item, kind->keyword))) {
-			json_t *one = json_pack("{s:s, s:s, s:s}", "kind", kind->name,
+			json_t *one = utf8_pack("{s:s, s:s, s:s}", "kind", kind->name,
 						"name", conf_text(conf, item->value),
 						"status", is_up ? "up" : "down");
 
@@ -63,7 +63,7 @@ static void items_set(json_t *items, const struct assist_storage *report)
 			if (!kind->checked.count || !base_json_is(item, "kind", kind->name))
 				continue;
 			up = assist_storage_up(report, assist_storage_item(kind, position++));
-			json_object_set_new(item, "status", json_string(up ? "up" : "down"));
+			json_object_set_new(item, "status", utf8_string(up ? "up" : "down"));
 		}
 	}
 }
@@ -98,8 +98,8 @@ static void data_set(json_t *package, const struct cmcld_snapshot *snapshot, int
 			continue;
 		cmcld_why_data(snapshot->conf, configured, configured->node[i].name,
 			       status->data[i], false, why);
-		json_object_set_new(node, "storage", json_string(current ? "degraded" : "down"));
-		json_object_set_new(node, "storage_why", json_string(why));
+		json_object_set_new(node, "storage", utf8_string(current ? "degraded" : "down"));
+		json_object_set_new(node, "storage_why", utf8_string(why));
 	}
 }
 
@@ -130,10 +130,10 @@ void cmcld_json_storage_state(json_t *package, const struct cmcld_snapshot *snap
 			entry = entry_of(snapshot, index, id, 0);
 		if (!entry || !entry->report.why[0])
 			continue;
-		json_object_set_new(node, "storage", json_string(
+		json_object_set_new(node, "storage", utf8_string(
 			!entry->run && entry->state != PKG_STORAGE_LOST &&
 			!base_json_is(node, "storage", "down") ? "degraded" : "down"));
-		json_object_set_new(node, "storage_why", json_string(entry->report.why));
+		json_object_set_new(node, "storage_why", utf8_string(entry->report.why));
 	}
 	if (shown)
 		items_set(json_object_get(package, "storage"), &shown->report);

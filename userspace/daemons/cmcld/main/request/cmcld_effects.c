@@ -144,7 +144,7 @@ static json_t *effect_json(const struct conf *conf, struct pkg_preview_room *roo
 		cmcld_why_fault(conf, effect->package, &status, fault);
 		base_str_print(text + used, sizeof(text) - used, " (%s)", fault);
 	}
-	return json_pack("{s:s, s:s, s:s?, s:s?, s:s, s:s}", "package", name, "action",
+	return utf8_pack("{s:s, s:s, s:s?, s:s?, s:s, s:s}", "package", name, "action",
 			 pkg_effect_name(effect->type), "from", from, "to", to, "why", why,
 			 "text", text);
 }

@@ -138,7 +138,7 @@ static void could_not_leave(int code, const char *text)
 
 static json_t *result_json(const struct cmcld_job *job, const char *text)
 {
-	json_t *result = json_pack("{s:s}", "message", text);
+	json_t *result = utf8_pack("{s:s}", "message", text);
 
 	if (result && job->values)
 		json_object_update(result, job->values);
@@ -158,7 +158,7 @@ static int send_effects(struct cmcld_jobs *jobs, const struct cmcld_job *origin)
 			continue;
 		if (!err)
 			err = cmcld_jobs_post_peer(jobs, origin->origin_peer,
-					json_pack("{s:I, s:O}", "answer",
+					utf8_pack("{s:I, s:O}", "answer",
 						  (json_int_t)origin->origin_id, "effects", some));
 		json_array_clear(some);
 	}
@@ -174,7 +174,7 @@ static void answer_peer(struct cmcld_jobs *jobs, const struct cmcld_job *origin,
 		text = "cmcld is too busy; try again";
 	}
 	cmcld_jobs_post_peer(jobs, origin->origin_peer,
-		  json_pack("{s:I, s:i, s:s}", "answer", (json_int_t)origin->origin_id, "code",
+		  utf8_pack("{s:I, s:i, s:s}", "answer", (json_int_t)origin->origin_id, "code",
 			    code, "text", text));
 }
 
@@ -216,17 +216,17 @@ void cmcld_job_value(struct cmcld_job *job, const char *name, json_t *value)
 {
 	if (!job->values)
 		job->values = json_object();
-	json_object_set_new(job->values, name, value);
+	utf8_object_set_new(job->values, name, value);
 }
 
 void cmcld_job_progress(struct cmcld_job *job, const char *text)
 {
 	job->told_ns = base_clock_ns();
 	if (job->request)
-		ipc_reply_progress(job->request, json_string(text));
+		ipc_reply_progress(job->request, utf8_string(text));
 	else if (job->origin_peer)
 		cmcld_jobs_post_peer(job->jobs, job->origin_peer,
-			  json_pack("{s:I, s:s}", "answer", (json_int_t)job->origin_id,
+			  utf8_pack("{s:I, s:s}", "answer", (json_int_t)job->origin_id,
 				    "progress", text));
 }
 
@@ -353,7 +353,7 @@ void cmcld_job_forward(struct cmcld_job *job, u16 node, const char *op, json_t *
 	}
 	/* Without "as" it is root who asks: earlier releases know nobody else. */
 	if (cmcld_jobs_post_peer(job->jobs, node,
-				 json_pack("{s:I, s:s, s:o, s:o*}", "ask", (json_int_t)job->id,
+				 utf8_pack("{s:I, s:s, s:o, s:o*}", "ask", (json_int_t)job->id,
 					   "op", op, "args", args, "as",
 					   job->who.root ? NULL : cmcld_who_json(&job->who))))
 		settle(job, EBUSY, "cmcld is too busy; try again");

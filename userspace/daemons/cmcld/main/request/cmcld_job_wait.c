@@ -132,7 +132,7 @@ static void ask_step(struct cmcld_job *job, u16 node, const char *package, u64 n
 		tell_wait(job, "", now_ns);
 	job->question = ++job->jobs->last_id;
 	job->question_peer = node;
-	cmcld_jobs_post_peer(job->jobs, node, json_pack("{s:I, s:s, s:{s:s}}", "ask",
+	cmcld_jobs_post_peer(job->jobs, node, utf8_pack("{s:I, s:s, s:{s:s}}", "ask",
 					     (json_int_t)job->question, "op", "step", "args",
 					     "package", package));
 }

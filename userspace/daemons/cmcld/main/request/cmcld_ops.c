@@ -101,7 +101,7 @@ static void enable_next(struct cmcld_job *job, int code, const char *text)
 	char note[CMCLD_WAITS_TEXT];
 
 	if (snapshot && cmcld_waits_nowhere(note, snapshot, cmcld_job_asked(job)->package))
-		cmcld_job_value(job, "note", json_string(note));
+		cmcld_job_value(job, "note", utf8_string(note));
 	if (!code)
 		cmcld_job_snapshot_put(job);
 	cmcld_job_end(job, code, text);
@@ -178,7 +178,7 @@ static void note_plain_move(struct cmcld_job *job)
 
 		if (node->id == snapshot->view.coordinator && node->id != snapshot->self &&
 		    !(snapshot->node[i].features & FEATURE_MOVE))
-			cmcld_job_value(job, "note", json_sprintf(
+			cmcld_job_value(job, "note", utf8_sprintf(
 				"the coordinator, %s, runs an earlier release: a package does not "
 				"go back if its start fails, and its dependents follow only by "
 				"their AUTO_RUN", node->name));
@@ -273,7 +273,7 @@ static void amend_next(struct cmcld_job *job, int code, const char *text)
 	const struct cmcld_reply *reply = cmcld_job_replied(job);
 
 	if (!code) {
-		cmcld_job_value(job, "state", json_string(reply->state));
+		cmcld_job_value(job, "state", utf8_string(reply->state));
 		cmcld_job_value(job, "definition", json_integer(reply->definition));
 	}
 	cmcld_job_end(job, code, text);
@@ -333,7 +333,7 @@ static void op_leave(struct cmcld_job *job, json_t *args)
 	else if (!node || node == cmcld_job_self(job))
 		leave_self(job, force);
 	else
-		cmcld_job_forward(job, node, "leave", json_pack("{s:b}", "force", (int)force),
+		cmcld_job_forward(job, node, "leave", utf8_pack("{s:b}", "force", (int)force),
 				  cmcld_job_end);
 }
 
@@ -357,7 +357,7 @@ static void haltcl_next(struct cmcld_job *job, int code, const char *text)
 		if (ids[i] <= *cmcld_job_step(job) || ids[i] == cmcld_job_self(job))
 			continue;
 		*cmcld_job_step(job) = ids[i];
-		cmcld_job_forward(job, ids[i], "leave", json_pack("{s:b}", "force", 1),
+		cmcld_job_forward(job, ids[i], "leave", utf8_pack("{s:b}", "force", 1),
 				  haltcl_next);
 		return;
 	}
@@ -437,7 +437,7 @@ static json_t *node_json(const struct cmcld_job *job, u16 id)
 {
 	const struct conf_node *node = id ? conf_node_by_id(cmcld_job_conf(job), id) : NULL;
 
-	return node ? json_string(node->name) : json_null();
+	return node ? utf8_string(node->name) : json_null();
 }
 
 static void held_next(struct cmcld_job *job, int code, const char *text)

@@ -73,7 +73,7 @@ static void set_all(json_t *package, const char *list, const char *status)
 	size_t at;
 
 	json_array_foreach(json_object_get(package, list), at, item)
-		json_object_set_new(item, "status", json_string(status));
+		json_object_set_new(item, "status", utf8_string(status));
 }
 
 json_t *cmcld_manual_of_package(const struct cmcld_snapshot *snapshot, int index, json_t *json)
@@ -87,12 +87,12 @@ json_t *cmcld_manual_of_package(const struct cmcld_snapshot *snapshot, int index
 
 	if (status->migration.stage)
 		json_object_set_new(json, "migration",
-				    json_string(stages[status->migration.stage]));
+				    utf8_string(stages[status->migration.stage]));
 	if (status->migration.stage && receiver)
-		json_object_update_new(json, json_pack("{s:s,s:i}", "migration_node",
+		json_object_update_new(json, utf8_pack("{s:s,s:i}", "migration_node",
 			receiver->name, "migration_percent", status->migration.copied));
 	if (left)
-		json_object_set_new(json, "left", json_string(left->name));
+		json_object_set_new(json, "left", utf8_string(left->name));
 	if (status->maintenance)
 		json_object_set_new(json, "maintenance", json_true());
 	if (status->node && (status->maintenance || status->status == PKG_STATUS_DETACHED))
@@ -102,7 +102,7 @@ json_t *cmcld_manual_of_package(const struct cmcld_snapshot *snapshot, int index
 		set_all(json, "addresses", "unknown");
 	if (!status->omit)
 		return json;
-	json_object_set_new(json, "omitted", json_string(modules_text(status->omit, names)));
+	json_object_set_new(json, "omitted", utf8_string(modules_text(status->omit, names)));
 	if (strstr(names, "sg/service"))
 		set_all(json, "services", "down");
 	if (strstr(names, "sg/package_ip"))

@@ -79,13 +79,13 @@ static void block_add(json_t *json, const struct conf_monitor *monitor,
 		"unknown", "halted", "running", "restarting", "failed",
 	};
 
-	json_object_set_new(json, "type", json_string(monitor->extended ? "extended" : "simple"));
+	json_object_set_new(json, "type", utf8_string(monitor->extended ? "extended" : "simple"));
 	if (!monitor->cmd)
 		return;
-	json_object_set_new(json, "monitor", json_string(states[status.state]));
+	json_object_set_new(json, "monitor", utf8_string(states[status.state]));
 	json_object_set_new(json, "restarts", json_integer(status.restarts));
 	json_object_set_new(json, "max_restarts", monitor->restart == CONF_RESTART_UNLIMITED ?
-			    json_string("unlimited") : json_integer(monitor->restart));
+			    utf8_string("unlimited") : json_integer(monitor->restart));
 }
 
 static void append(json_t *json, json_t *resource)
@@ -102,9 +102,9 @@ json_t *cmcld_resources_of_node(const struct cmcld_snapshot *snapshot, int index
 
 	for (u16 i = 0; i < values->count; i++) {
 		s32 value = values->value[index][i];
-		json_t *resource = json_pack("{s:s, s:o}", "name", values->name[i], "value",
+		json_t *resource = utf8_pack("{s:s, s:o}", "name", values->name[i], "value",
 			values->extended[i] && value >= 0 ? json_integer(value) :
-			json_string(conf_resource_status_name(value)));
+			utf8_string(conf_resource_status_name(value)));
 
 		if (i < monitors->count)
 			block_add(resource, &monitors->entry[i], values->monitor[index][i]);
@@ -124,7 +124,7 @@ static json_t *obstacle(const struct cmcld_snapshot *snapshot, const struct conf
 
 		if (core_view_find(&snapshot->view, node->id) >= 0 &&
 		    conf_resource_blocks(resource, status))
-			return json_sprintf("%s on %s", conf_resource_status_name(status),
+			return utf8_sprintf("%s on %s", conf_resource_status_name(status),
 					    node->name);
 	}
 	return NULL;
@@ -142,7 +142,7 @@ json_t *cmcld_resources_of_package(const struct cmcld_snapshot *snapshot, int in
 	       conf_resource_next(snapshot->conf, package, &each)) {
 		int status = cmcld_values_status(&snapshot->resources, snapshot->conf, node, &each);
 
-		append(json, json_pack("{s:s, s:s, s:s, s:s*, s:o*}", "name", each.name,
+		append(json, utf8_pack("{s:s, s:s, s:s, s:s*, s:o*}", "name", each.name,
 				       "status", conf_resource_status_name(status),
 				       "evaluation_type", each.before ? "before_package_start" :
 									"during_package_start",

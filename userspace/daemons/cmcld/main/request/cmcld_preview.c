@@ -96,7 +96,7 @@ static void refuse_standby(struct cmcld_job *job, u16 node, struct pkg_preview_r
 	json_auto_t *effects = cmcld_effects_json(conf, room, preview);
 	const json_t *effect = base_json_find(effects, "package", package->name);
 	/* A package that has yet to start has no effect. */
-	json_auto_t *plain = json_sprintf("%s could not start on another node", package->name);
+	json_auto_t *plain = utf8_sprintf("%s could not start on another node", package->name);
 	char text[CMCLD_REPLY_TEXT_MAX], enable[3 * CONF_NAME_MAX + 50];
 
 	enable_print(enable, sizeof(enable), job, node, room, preview->stranded);
@@ -199,8 +199,8 @@ static json_t *args_for(const struct cmcld_job *job, json_t *args,
 	json_t *copy = json_copy(args);
 
 	if (wish->op == CMCLD_OP_LEAVE || wish->op == CMCLD_OP_JOIN)
-		json_object_set_new(copy, "node", json_string(node_name(job, wish->node)));
-	return json_pack("{s:s, s:o}", "op", cmcld_job_op(job), "args", copy);
+		json_object_set_new(copy, "node", utf8_string(node_name(job, wish->node)));
+	return utf8_pack("{s:s, s:o}", "op", cmcld_job_op(job), "args", copy);
 }
 
 static void forwarded(struct cmcld_job *job, int code, const char *text)

@@ -28,7 +28,7 @@ static json_t *attributes_json(const struct cmcld_snapshot *snapshot, const char
 		/* A report wakes no reader on another node. */
 		if (entry->node != snapshot->self && replica_report_is_part(attr_name(entry)))
 			continue;
-		json_array_append_new(list, json_pack("{s:s, s:s?, s:s, s:s, s:b}",
+		json_array_append_new(list, utf8_pack("{s:s, s:s?, s:s, s:s, s:b}",
 			"scope", attr_scope(entry), "node", node, "name", attr_name(entry),
 			"value", attr_value(entry), "transient", !entry->durable));
 	}
@@ -44,7 +44,7 @@ static json_t *address_json(const struct conf *conf, u16 id)
 	if (!path)
 		return json_null();
 	conf_address_print(path, text);
-	return json_string(text);
+	return utf8_string(text);
 }
 
 /* An instance whose node is lost keeps its state until that node must be down. */
@@ -59,7 +59,7 @@ static json_t *instances_json(const struct cmcld_snapshot *snapshot, const char 
 			snapshot->instance_first[package - snapshot->conf->package] + i];
 		u16 id = package->node[i].id;
 
-		json_array_append_new(list, json_pack("{s:s, s:i, s:o, s:o, s:b, s:s, s:I}",
+		json_array_append_new(list, utf8_pack("{s:s, s:i, s:o, s:o, s:b, s:s, s:I}",
 			"node", package->node[i].name, "id", id,
 			"address", address_json(snapshot->conf, id),
 			"addresses", cmcld_json_reach_node(snapshot->conf, snapshot->self, id),
@@ -80,7 +80,7 @@ static json_t *answer_make(const struct cmcld_snapshot *snapshot, json_t *args)
 {
 	const char *scope = json_string_value(json_object_get(args, "scope"));
 	const struct conf_package *primary = primary_find(snapshot->conf, scope);
-	json_t *answer = json_pack("{s:b, s:s?, s:s, s:s*, s:o, s:o}",
+	json_t *answer = utf8_pack("{s:b, s:s?, s:s, s:s*, s:o, s:o}",
 				   "open", snapshot->attributes_open,
 				   "awaited", node_name(snapshot, snapshot->attributes_awaited),
 				   "self", node_name(snapshot, snapshot->self),

@@ -98,7 +98,7 @@ static void tell(struct cmcld_watches *watches, struct watcher *watcher)
 		if (watcher->told[i] == part->version)
 			continue;
 		watcher->told[i] = part->version;
-		json_object_set(news, part->name, part->value);
+		utf8_object_set(news, part->name, part->value);
 	}
 	if (!watcher->root)
 		redact_replace(NULL, &news);

@@ -34,7 +34,7 @@ bool cmcld_who_read(struct cmcld_who *who, const struct conf *conf, const json_t
 
 json_t *cmcld_who_json(const struct cmcld_who *who)
 {
-	return json_pack("{s:s, s:s}", "user", who->name, "host", who->host);
+	return utf8_pack("{s:s, s:s}", "user", who->name, "host", who->host);
 }
 
 struct role_user cmcld_who_user(const struct cmcld_who *who)
