@@ -9,7 +9,7 @@ import subprocess
 from xml.etree import ElementTree
 from xml.etree.ElementTree import SubElement
 
-from page.cluster import Server
+from lab.fake_cmcld import Server
 
 NODES = {"n1": 1, "n2": 2, "n3": 3}
 MEMBERS = ("n1", "n2")

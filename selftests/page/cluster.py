@@ -3,85 +3,12 @@
 import errno
 import json
 import os
-import socket
-import struct
 import threading
 import time
 
-FRAME_MAX = 1024 * 1024
+from lab.fake_cmcld import Cmcld, Refused, Server
+
 CHANGES = ("runpkg", "haltpkg", "movepkg", "modpkg", "leave", "standby", "resume", "haltcl")
-
-
-class Refused(Exception):
-    """An error reply: text, code."""
-
-
-def _read(connection, size):
-    data = b""
-    while len(data) < size:
-        piece = connection.recv(size - len(data))
-        if not piece:
-            raise EOFError
-        data += piece
-    return data
-
-
-class Server:
-    """Frames and envelopes of ipc/ipc.h. @answer(op, args, reply): the result."""
-
-    def __init__(self, path, answer):
-        self.answer, self.connections = answer, []
-        self.path = path
-        self.socket = socket.socket(socket.AF_UNIX)
-        self.socket.bind(path)
-        self.socket.listen(64)
-        threading.Thread(target=self._accept, daemon=True).start()
-
-    def _accept(self):
-        while True:
-            try:
-                connection = self.socket.accept()[0]
-            except OSError:
-                return
-            self.connections.append(connection)
-            threading.Thread(target=self._serve, args=(connection,), daemon=True).start()
-
-    def _serve(self, connection):
-        try:
-            while True:
-                size, = struct.unpack(">I", _read(connection, 4))
-                request = json.loads(_read(connection, size))
-                self._reply(connection, self._outcome(connection, request))
-        except (EOFError, OSError):
-            connection.close()
-
-    def _outcome(self, connection, request):
-        def progress(value):
-            self._reply(connection, {"progress": value})
-        try:
-            return {"result": self.answer(request["op"], request.get("args") or {}, progress)}
-        except Refused as refused:
-            return {"error": refused.args[0], "code": refused.args[1]}
-
-    @staticmethod
-    def _reply(connection, value):
-        data = json.dumps(value).encode()
-        frames = [data]
-        if len(data) > FRAME_MAX:
-            cuts = [data[i:i + FRAME_MAX - 1] for i in range(0, len(data), FRAME_MAX - 1)]
-            frames = [b"+" + cut for cut in cuts[:-1]] + [b"." + cuts[-1]]
-        connection.sendall(b"".join(struct.pack(">I", len(f)) + f for f in frames))
-
-    def close(self):
-        # A blocked accept() holds the socket open until it is shut down.
-        self.socket.shutdown(socket.SHUT_RDWR)
-        self.socket.close()
-        os.unlink(self.path)
-        for connection in self.connections:
-            try:
-                connection.shutdown(socket.SHUT_RDWR)
-            except OSError:
-                pass
 
 
 def node(number, **more):
@@ -164,13 +91,12 @@ class Cluster:
     """Three nodes, three packages, until a test changes that."""
 
     def __init__(self, directory):
-        self.directory = directory
-        self.changed = threading.Condition()
         self.requests = []      # what was to change something: (op, args)
         self.effects = []
         self.free = threading.Event()   # what was asked for may end
-        self.cmcld = None
-        self.epoch = self.repeats = 0
+        self.cmcld = Cmcld(os.path.join(directory, "cmcld.sock"), self._status, self._cmcld)
+        self.start, self.stop, self.tell = self.cmcld.start, self.cmcld.stop, self.cmcld.tell
+        self.epoch = 0
         self.reset()
         self.others = [Server(os.path.join(directory, "cmclconfd.sock"), self._cmclconfd),
                        Server(os.path.join(directory, "cmlvmd.sock"), self._cmlvmd),
@@ -216,21 +142,6 @@ class Cluster:
 
     # ---- cmcld ----
 
-    def start(self):
-        self.cmcld = Server(os.path.join(self.directory, "cmcld.sock"), self._cmcld)
-
-    def stop(self):
-        with self.changed:
-            cmcld, self.cmcld = self.cmcld, None
-            self.changed.notify_all()
-        cmcld.close()
-
-    def tell(self, again=False):
-        """The test has changed something: who watches gets to know. @again: even if not."""
-        with self.changed:
-            self.repeats += again
-            self.changed.notify_all()
-
     def _status(self, name=None):
         name = name or self.speaker
         # Unlike deepcopy(), dumps() is not interrupted by the thread that changes the cluster.
@@ -241,29 +152,7 @@ class Cluster:
             "heartbeat": {"sent": 100, "received": 99}, "nodes": self.nodes,
             "packages": self.packages, "holds": [], **self.own.get(name, {})}))
 
-    def _lists(self):
-        status = self._status()
-        nodes = [{k: n[k] for k in ("name", "status", "state")} for n in status["nodes"]]
-        return {"nodes": nodes, "packages": status["packages"], "holds": []}
-
-    def _watch(self, progress):
-        me, told, repeats = self.cmcld, {}, self.repeats
-        with self.changed:
-            while self.cmcld is me:
-                lists = self._lists()
-                news = {k: v for k, v in lists.items() if told.get(k) != v or
-                        repeats != self.repeats}
-                if news:
-                    progress(news)
-                told, repeats = lists, self.repeats
-                self.changed.wait()
-        raise EOFError
-
-    def _cmcld(self, op, args, progress):
-        if op == "status":
-            return self._status()
-        if op == "watch":
-            return self._watch(progress)
+    def _cmcld(self, op, args, _progress):
         if op == "preview":
             if self.refused and args["args"].get("package") == self.refused:
                 raise Refused("no node can take the package now", errno.EBUSY)

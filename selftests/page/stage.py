@@ -35,7 +35,7 @@ class Stage:
         assert ended is None, f"cmomd has ended, with {ended}: see build/page/cmomd.log"
         self.world.relay.find()
         self.cluster.reset()
-        if not self.cluster.cmcld:
+        if not self.cluster.cmcld.runs:
             self.cluster.start()
         self.browser.screen(*WIDE)
         self.browser.complaints()
@@ -45,7 +45,7 @@ class Stage:
         # The previous page may have filled cmomd's cache while the test set up its cluster.
         self.cluster.renew()
         self.browser.open(url or f"http://{self.world.relay.address}/")
-        has_cmcld = bool(self.cluster.cmcld)
+        has_cmcld = self.cluster.cmcld.runs
         self.browser.until("the first answers", lambda: self.browser.run(IS_LOADED, has_cmcld))
         self.headline(("running", "is ", "are "))
 

@@ -5,7 +5,7 @@ import os
 import re
 import subprocess
 
-from mock import PROGRAM, TOP, Mock, recorded, send
+from mock import PROGRAM, TOP, Mock, recorded
 
 BUILD = os.path.dirname(os.path.dirname(PROGRAM))
 COMPLETION = os.path.join(TOP, "userspace", "completion", "tocsin.bash")
@@ -90,9 +90,7 @@ def completed(node, *line):
 
 
 def answer(**result):
-    def reply(conn, _request):
-        send(conn, {"result": result})
-    return reply
+    return lambda *_: result
 
 
 def versions():

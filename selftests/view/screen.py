@@ -50,7 +50,7 @@ def piped(node, later):
                  preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL)) as program:
         file = program.stdout.fileno()
         text = read_until(file, lambda text: text.endswith("\n\n") and "CLUSTER" in text)
-        node.wait_asked(4)      # nothing has changed: nothing is printed
+        node.cmcld.wait_asked(4)    # nothing has changed: nothing is printed
         node.change(later)
         text += read_until(file, lambda text: text.endswith("\n\n") and "unowned" in text)
         program.send_signal(signal.SIGINT)

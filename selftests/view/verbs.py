@@ -5,7 +5,7 @@ import re
 import subprocess
 
 from manuals import completed, page, words
-from mock import PROGRAM, Mock, named, recorded, send
+from mock import PROGRAM, Mock, named, recorded
 
 COMMANDS = {"status": "cmviewcl", "why": "cmwhy", "logs": "cmreadlog", "start": "cmmodpkg",
             "stop": "cmhaltpkg", "restart": "cmrestartpkg", "move": "cmmovepkg",
@@ -20,11 +20,9 @@ class Recorder(Mock):
         self.requests, self.results = [], results
         super().__init__(status)
 
-    def _cmcld(self, conn, request):
-        if request["op"] != "status":
-            self.requests.append((request["op"], request.get("args")))
-        send(conn, {"result": self.status if request["op"] == "status" else
-                    self.results.get(request["op"], {})})
+    def _cmcld(self, op, args, _progress):
+        self.requests.append((op, args))
+        return self.results.get(op, {})
 
     _cmclconfd = _cmcld
 

@@ -1,10 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Plays cmcld's part in "watch" and "status" (local-sockets.rst)."""
-import json
-import os
-import socket
-import struct
-import threading
+"""The cluster that cmsnmpd sees in these tests."""
+from lab import fake_cmcld
 
 
 def package(name, status, node, run, **more):
@@ -39,42 +35,18 @@ def two_nodes():
                        "for": "package web", "state": "held"}]}
 
 
-class Cmcld:
-    """A server with one state; all watchers hear of each change()."""
+class Cmcld(fake_cmcld.Cmcld):
+    """It begins with two_nodes(); all watchers hear of each change()."""
 
     def __init__(self, path):
-        self.path = path
         self.status = two_nodes()
-        self.lock = threading.Lock()
-        self.watchers = []
-        self.asked = 0
-        self.connections = []
-        self.listener = None
-
-    def start(self):
-        self.listener = socket.socket(socket.AF_UNIX)
-        self.listener.bind(self.path)
-        self.listener.listen()
-        threading.Thread(target=self._accept, args=(self.listener,), daemon=True).start()
-
-    def stop(self):
-        """As if it had ended."""
-        os.unlink(self.path)
-        for one in [self.listener] + self.connections:
-            try:
-                one.shutdown(socket.SHUT_RDWR)
-            except OSError:
-                pass    # its client was faster
-            one.close()
-        self.connections = []
-        self.watchers = []
+        super().__init__(path, lambda: self.status)
 
     def change(self, **lists):
         """Tells nodes and packages; whoever does not take it holds this up."""
         with self.lock:
             self.status.update({key: value for key, value in lists.items() if key != "nodes"})
-            for watcher in self.watchers:
-                _send(watcher, {"progress": lists})
+            self.tell(again=True, **lists)
 
     def package(self, name, *args, **more):
         """Tells that one package has changed."""
@@ -88,39 +60,3 @@ class Cmcld:
             node["status"] = "up" if node["state"] == "running" else "down"
         return [{key: node[key] for key in ("name", "status", "state")}
                 for node in self.status["nodes"]]
-
-    def _accept(self, listener):
-        while True:
-            try:
-                client, _ = listener.accept()
-            except OSError:
-                return
-            self.connections.append(client)
-            threading.Thread(target=self._serve, args=(client,), daemon=True).start()
-
-    def _serve(self, client):
-        try:
-            request = json.loads(_receive(client))
-            if request["op"] == "status":
-                self.asked += 1
-                _send(client, {"result": self.status})
-            elif request["op"] == "watch":
-                with self.lock:
-                    news = {key: self.status[key] for key in ("packages", "holds")}
-                    news["nodes"] = self.nodes()
-                    _send(client, {"progress": news})
-                    self.watchers.append(client)
-            else:
-                _send(client, {"error": "fake: no such request", "code": 22})
-        except OSError:
-            pass    # the client or this server has ended
-
-
-def _send(client, answer):
-    text = json.dumps(answer).encode()
-    client.sendall(struct.pack(">I", len(text)) + text)
-
-
-def _receive(client):
-    size = struct.unpack(">I", client.recv(4, socket.MSG_WAITALL))[0]
-    return client.recv(size, socket.MSG_WAITALL)
