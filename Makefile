@@ -109,9 +109,8 @@ try:				## a cluster in VMs, with a root shell and the web page
 	@tools/demo/install-packages lab
 	@tools/demo/try
 
-bench: bench-stage		## takeover and cost at rest, beside pacemaker and keepalived
+bench: bench-stage		## takeover after each fault, beside pacemaker and keepalived
 	tools/bench/compare $(O)/stage $(O)/bench --outages --silences
-	tools/bench/rest $(O)/stage $(O)/bench
 
 bench-quick: bench-stage	## takeover after a power-off, silences, outages, the gates
 	tools/bench/compare $(O)/stage $(O)/bench-quick --faults power --rounds 3 --outages \

@@ -16,7 +16,7 @@ PROGRAMS = ("selftests/*/run", "selftests/kernel/measure*", "tools/check", "tool
             "tools/demo/check-scene", "tools/lab/image", "tools/lab/kernel", "tools/lab/lab",
             "tools/lab/microvm", "tools/man/man", "tools/debian/build", "tools/bench/compare",
             "tools/bench/database", "selftests/prepare", "selftests/cluster/scale",
-            "tools/bench/rest", "tools/lab/archive", "tools/lab/suite", "tools/debian/sysroot",
+            "tools/lab/archive", "tools/lab/suite", "tools/debian/sysroot",
             "tools/rpm/build", "tools/rpm/files", "tools/package/embed", "tools/package/version",
             "tools/coverage", "tools/demo/try", "tools/demo/install-packages",
             "selftests/cluster/rest")

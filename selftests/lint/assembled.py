@@ -31,8 +31,6 @@ SCRIPTS = (
         "observer", "domain", "definition", "devices", "problems", "media", "obstacles", "record",
         "refuge", "survey")),
     ("userspace/scripts/drill-node", "userspace/scripts/drill-survey"),
-    ("tools/bench/rest_guest.sh", "tools/bench/rest_tocsin.sh"),
-    ("tools/bench/rest_guest.sh", "tools/bench/rest_corosync.sh"),
 )
 FILES = {name for script in SCRIPTS for name in script}
 # A variable is unused, may be misspelt, or is never assigned.
