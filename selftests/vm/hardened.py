@@ -51,7 +51,6 @@ while True:
 """
 NOTRACK = ("table inet old { chain in { type filter hook prerouting priority raw; "
            "udp dport 5300 notrack; udp dport 53 notrack; }; }")
-SOCKET = "/lib/systemd/system/tocsin-cmclconfd.socket"
 
 
 def prepare():
@@ -137,14 +136,6 @@ class Hardened(Install):
             # It gives up on a slow machine; the interfaces are checked above.
             failed = set(node.failed_units()) - {"NetworkManager-wait-online.service"}
             check(not failed, f"{node}: failed units {failed}")
-
-    def former_socket(self):
-        listens = "ss -Hltnp sport 5302 | grep systemd"
-        self._type([self.n3], f"sed -i.new 's/=5302/=[::]:5302/' {SOCKET} && "
-                   f"systemctl daemon-reload && systemctl restart {os.path.basename(SOCKET)} && "
-                   f"systemctl start tocsin-cmclconfd && mv {SOCKET}.new {SOCKET}")
-        self._type([self.n3], listens, code=1)
-        self._type([self.n3], "dpkg-reconfigure tocsin && " + listens)
 
     def deploy(self):
         # These machines' crash kernel has the hang that the manual describes. Loading it can hold
@@ -249,7 +240,6 @@ STEPS = (
      Hardened.enrol, True),
     ("each hardening is in force on each machine, and no unit has failed", Hardened.hardened,
      False),
-    ("an upgrade opens the port that the socket of 0.4 lacks", Hardened.former_socket, False),
     ("cmdeploycl goes through sudo with a password, and the page answers", Hardened.deploy, True),
     ("the example package runs, and no problem is listed", Hardened.package, True),
     ("cmcheckconf names a notrack rule, and its remedies work", Hardened.advice, True),

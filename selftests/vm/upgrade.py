@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Two nodes go over from the released version to this one, one after the other, while their
+"""Two nodes go over from the last release to this one, one after the other, while their
 package runs; between, nodes of both versions are members of one cluster."""
 import contextlib
 import os
@@ -21,8 +21,6 @@ class Upgrade(pair.Pair):
 
     def __init__(self, lab, new, old_version):
         super().__init__(lab)
-        # The first release lacks the keyword, and 0 is the default of all earlier releases.
-        self.cluster.text = self.cluster.text.replace("ISOLATION_TIMEOUT 0\n", "")
         self.old_version = old_version
         self.new = lab.add_stage(new, "new")
         self.client = Client(demos.ADDRESS, demos.PORT, ANSWER_S)
@@ -110,14 +108,6 @@ class Upgrade(pair.Pair):
             check(self.installed not in sums, f"applied on {node}: nothing has changed")
             self.installed = sums.pop()
 
-    def refused(self):
-        self.second.put(b"package_name fs\npackage_type multi_node\nexternal_script /bin/true\n",
-                        "/root/fs.pkg")
-        for command in (f"cmmodpkg -m on {WEB}", "cmhaltnode -d", "cmkeygen -r",
-                        "cmapplyconf -f -P /root/fs.pkg"):
-            done = self.second.run(command, timeout=120, check=False)
-            check(done.code and str(self.first) in done.err, f"{command}: {done.out}{done.err}")
-
     def lost(self):
         """Either takes the package over when the other one loses power."""
         for node, heir in ((self.first, self.second), (self.second, self.first)):
@@ -163,7 +153,6 @@ STEPS = (
     ("one goes over to this version, and is a member again", Upgrade.second_first, True),
     ("the package moves between the versions, by the commands of both", Upgrade.moved, False),
     ("a configuration is applied from each of them", Upgrade.configured, False),
-    ("what needs this version is refused with the other node's name", Upgrade.refused, False),
     ("each takes over when the other one loses power", Upgrade.lost, True),
     ("the other node goes over", Upgrade.first_too, True),
     ("the quorum server goes over, and breaks a tie", Upgrade.server, False),
@@ -171,10 +160,10 @@ STEPS = (
 )
 
 
-def run(steps, results, stage, commit=released.FIRST, chosen=STEPS):
-    with testbed.Lab(results, nodes=2, stage=released.build(TOP, commit),
+def run(steps, results, stage):
+    with testbed.Lab(results, nodes=2, stage=released.build(TOP, released.LAST),
                      config=testbed.Config(cpus=1, kdump=False),
                      disks={demos.SHARED: demos.SHARED_MB}) as lab:
-        upgrade = Upgrade(lab, stage, released.VERSIONS[commit])
-        for name, method, needed in chosen:
+        upgrade = Upgrade(lab, stage, released.VERSIONS[released.LAST])
+        for name, method, needed in STEPS:
             steps.run(name, lambda m=method: m(upgrade), needed)

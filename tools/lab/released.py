@@ -6,8 +6,7 @@ import subprocess
 
 from . import kmods, qemu
 
-FIRST = "296bbd9"
-VERSIONS = {FIRST: "0.1", "c6d6d4b": "0.2", "ac747628": "0.3", "b8e90630": "0.4",
+VERSIONS = {"296bbd9": "0.1", "c6d6d4b": "0.2", "ac747628": "0.3", "b8e90630": "0.4",
             "f7d0af5c": "0.5", "451d5f95": "0.6"}
 LAST = list(VERSIONS)[-1]
 # The targets of tools/bench refer to this release.
@@ -16,11 +15,13 @@ BENCH_BASELINE = "c6d6d4b"
 CONTAINER_FLAGS = "-Og -g0 -w"
 
 
-def build(top: str, commit: str = FIRST, for_containers: bool = False) -> str:
+def build(top: str, commit: str, for_containers: bool = False) -> str:
     """Returns the directory that its "make install-lab" filled, for the lab's kernel.
     Containers get user space only."""
-    tree = os.path.join(top, "build", "released", commit + "-containers" * for_containers)
-    os.makedirs(os.path.dirname(tree), exist_ok=True)
+    # The Makefiles name their targets by real paths, and this folder may be a link.
+    folder = os.path.realpath(os.path.join(top, "build", "released"))
+    tree = os.path.join(folder, commit + "-containers" * for_containers)
+    os.makedirs(folder, exist_ok=True)
     with qemu.Lock(tree + ".lock"):
         return _build(top, commit, for_containers, tree)
 
