@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What cmviewcl of each release printed, for all combinations of its options, is still printed.
+"""What cmviewcl of the last release printed, for all combinations of its options, is still printed.
 
-frozen/RELEASE has the outputs. They are never recorded again; a new release adds its file:
+frozen/RELEASE has the outputs. They are never recorded again; a new release replaces the file:
 
     python3 selftests/view/releases.py PROGRAM >selftests/view/frozen/RELEASE
 """
@@ -34,48 +34,33 @@ def frozen(release):
     return [(call[0].split(), call[1:]) for call in calls]
 
 
-def first_release():
-    """every line of -f line of release 296bbd9 is still printed"""
+def last_release():
+    """every line of release 0.6 is still printed, in the same order"""
     with Mock(cluster()) as node:
-        for options, lines in frozen("296bbd9"):
-            now = node.run(*options).splitlines()
-            if "line" in options:
-                assert set(lines) <= set(now), (options, set(lines) - set(now))
-            elif "-p" not in options:
-                # The second release changed the tables' layout; their objects have stayed.
-                rows = [line.split() for line in now]
-                assert all(line.split() in rows for line in lines if " running" in line), options
-
-
-def second_release():
-    """every line of release c6d6d4b is still printed, in the same order"""
-    with Mock(cluster()) as node:
-        for options, lines in frozen("c6d6d4b"):
+        for options, lines in frozen("451d5f95"):
             now = iter(node.run(*options).splitlines())
             for line in lines:
                 assert line in now, (options, line)
 
 
 def whole_status():
-    """-f json is the whole status, whatever the other options, as in both releases"""
+    """-f json is the whole status, whatever the other options"""
     with Mock(cluster()) as node:
         for options in ((), ("-v",), ("-p", "web"), ("-n", "n2"), ("-l", "node")):
             assert json.loads(node.run("-f", "json", *options)) == \
                 dict(cluster(), problems=[]), options
 
 
-TESTS = [first_release, second_release, whole_status]
+TESTS = [last_release, whole_status]
 
 
 def record(program):
     with Mock(cluster()) as node:
         node.program = program
-        levels = "-l LEVEL" in node.run("--help")
         for choice in itertools.product(*OPTIONS):
             options = " ".join(choice).split()
-            if levels or "-l" not in options:
-                print("$ cmviewcl", *options)
-                print(node.run(*options), end="")
+            print("$ cmviewcl", *options)
+            print(node.run(*options), end="")
 
 
 if __name__ == "__main__":
