@@ -36,8 +36,8 @@ class Admin:
         themes = sorted({*commands.FORMS, *HABITS})
         self.themes = rng.sample(themes, rng.randint(2, 4))
         self.drilling = bool(seed % 2)
-        self.patching = seed > 100 and seed % 6 < 4 and not self.world.release
-        self.routed = seed > 100 and seed % 7 < 2 and not (self.world.release or self.world.in_lab)
+        self.patching = seed > 100 and seed % 6 < 4
+        self.routed = seed > 100 and seed % 7 < 2 and not self.world.in_lab
         if self.drilling:
             self.themes = ["ends", "storage"]
         self.machines = [f"node{n + 1}" for n in range(rng.choice(
@@ -45,10 +45,9 @@ class Admin:
         self.nodes = list(self.machines)
         self.options = ["qs"] if len(self.nodes) == 2 or rng.random() < 0.4 else []
         bare = edits.is_bare(seed) and not self.world.release
-        if not self.world.release:
-            self.options += ["lun"] * (self.options == ["qs"] and self._chance(0.3))
-            self.options += ["bare"] if bare else [
-                "smart" if seed % 3 else "smart=off", ISOLATION if seed // 2 % 2 else "isolation=0"]
+        self.options += ["lun"] * (self.options == ["qs"] and self._chance(0.3))
+        self.options += ["bare"] if bare else [
+            "smart" if seed % 3 else "smart=off", ISOLATION if seed // 2 % 2 else "isolation=0"]
         self.options += ["no-hb1"] * ("cuts" in self.themes and seed % 8 == 2)
         # A takeover that does not wait is a part of MEMBER_TIMEOUT early; the ledger must see that.
         self.options += ["timeout=3"] * (self.drilling and not bare)
@@ -348,9 +347,9 @@ class Admin:
     def _edit_cluster(self):
         option = self.rng.choice(("qs", "alerts", "one-network", "timeout=2", "packages=20",
                                   "monitor=1", "monitor=unlimited"))
-        if option in ("qs", "packages=20") and not self.world.release and self._chance(0.6):
+        if option in ("qs", "packages=20") and self._chance(0.6):
             option = "lun" if option == "qs" else self.rng.choice(("smart=off", "isolation=0"))
-        wide = option in ("timeout=2", "alerts") and not self.world.release
+        wide = option in ("timeout=2", "alerts")
         changed = {option, *["wide"] * wide}
         self.options = sorted({*self.options} ^ changed | {*["qs"] * (len(self.nodes) == 2)})
         yield self._cluster()

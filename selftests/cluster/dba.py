@@ -10,7 +10,7 @@ from dbclient import ADDRESS
 class Dba:
     def __init__(self, player, seed):
         self.player, self.world = player, player.world
-        self.balances = seed % 3 == 0 and not self.world.release
+        self.balances = seed % 3 == 0
         self.rng = random.Random(seed)
         self.nodes = [f"node{n + 1}" for n in range(self.rng.choice((2, 3)))]
         self.own = itertools.count(1)
@@ -24,12 +24,12 @@ class Dba:
                       ["asynchronous=node3"] * (three and self._chance(0.3)))
         yield f"machines {len(self.nodes)}"
         yield " ".join(["form", *self.nodes, *self.arbiter, "timeout=3"])
-        yield " ".join(["database", *([] if self.world.release else parameters)])
+        yield " ".join(["database", *parameters])
         yield from ["archive"] * self.archives
         yield from ["balancer"] * self.balances
         rounds = [self._data, self._data, self._node_backup, self._full_disk, self._settings,
-                  self._settings, self._hang, self._usual, self._blackout, self._chore, self._crawl]
-        rounds += [self._copy, self._one_network, self._hook] * (not self.world.release)
+                  self._settings, self._hang, self._usual, self._blackout, self._chore, self._crawl,
+                  self._copy, self._one_network, self._hook]
         for accident in self.rng.sample(rounds + [self._late_archiver] * 3 * self.archives, 5):
             yield from accident()
             if self._chance(0.8):
@@ -79,7 +79,7 @@ class Dba:
             [f"{node}# db KILL {self.rng.choice(('postmaster', 'all', 'checkpointer'))}"],
             [f"{node}# systemctl kill -s KILL tocsin-cmcld", "wait 5"],
             [self._move()], [self._restart()], [f"{node}# cmhaltnode --standby {node}"]))
-        if not self.world.release and self._chance(0.3):
+        if self._chance(0.3):
             yield self._give("cmpgconf -p db " + self.rng.choice((
                 "work_mem=8MB", "--reset work_mem", "shared_buffers=32MB", "ssl=on",
                 "-f 'work_mem 6MB # pasted'", "-t synchronous_commit=off",

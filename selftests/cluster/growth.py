@@ -14,7 +14,7 @@ def has_growth(seed):
 
 class Growth(admin.Admin):
     def _mixture(self):
-        for _ in range(0 if self.world.release else ADDITIONS):
+        for _ in range(ADDITIONS):
             yield "heal"
             yield from self._add_parts()
         yield from super()._mixture()

@@ -66,7 +66,7 @@ class GuestAdmin:
 
     def _migration(self, target=None):
         source = self._owner()
-        if self._chance(0.4) and not self.player.world.release and not self.absent:
+        if self._chance(0.4) and not self.absent:
             yield f"must {source}# cmapplyconf -f --set {self.rng.choice(SETTINGS)} g1"
         if target or self._chance(0.6):
             yield f"must {source}# cmmovepkg -n {target or self._standby()} g1"

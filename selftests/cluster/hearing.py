@@ -131,7 +131,7 @@ class Hearing:
 
     def _try_moves(self, node, told):
         """Notes in each advised move what the coordinator has against it."""
-        for todo in told["todo"] if told and not self.world.release else ():
+        for todo in told["todo"] if told else ():
             if (todo["command"] or "").startswith("cmmovepkg "):
                 trial = todo["command"].replace("cmmovepkg", "cmmovepkg -f -t")
                 todo["refusal"] = self.world.ask(node, f"{trial} 2>&1 >/dev/null; true") or ""
@@ -167,7 +167,7 @@ class Hearing:
         stands[None] = essence, len(known.done(past.LOSSES)), len(known.runs)
         stories = {name: self._cmwhy(node, name or "")
                    for name in stands if stands[name] != self._heard.get(name)}
-        answer = self._cmwhy(node, "--list") if stories and not self.world.release else {}
+        answer = self._cmwhy(node, "--list") if stories else {}
         if answer and answer["incidents"] and self._turn % 3 == 0:
             older = f"--incident {answer['incidents'][len(answer['incidents']) // 2]['id']}"
             stories[older] = self._cmwhy(node, older)

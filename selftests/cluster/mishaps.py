@@ -36,9 +36,6 @@ class Mishaps(admin.Admin):
         yield from super()._set_up()
         yield from (self._file("p5"), self._file("p6"),
                     "node1# cmapplyconf -f -P p5.pkg -P p6.pkg")
-        # Releases before 0.5 know no recovery_policy.
-        if self.world.release and self.player.last.code != 0:
-            return
         for scene in self.rng.sample((
                 self._typo_in_new_package, self._typo_in_edit, self._typo_in_edit,
                 self._passing_obstacle, self._passing_obstacle, self._broken_everywhere,

@@ -25,9 +25,9 @@ class Night:
         self.rng = random.Random(seed)
         self.nodes = [f"node{n + 1}" for n in range(self.rng.choice((2, 3, 3)))]
         self.bare = edits.is_bare(seed) and not self.world.release
-        self.isolation = (self.rng.random() < 0.4 or self.bare) and not self.world.release
-        self.recovers = edits.recovers(seed) and not self.world.release
-        self.overrides = seed > 100 and seed % 3 == 0 and not self.world.release
+        self.isolation = self.rng.random() < 0.4 or self.bare
+        self.recovers = edits.recovers(seed)
+        self.overrides = seed > 100 and seed % 3 == 0
 
     def steps(self):
         yield from self._set_up()
@@ -52,7 +52,7 @@ class Night:
         yield f"machines {len(self.nodes)}"
         if self.rng.random() < 0.5:
             yield from (f"must {node}# {KEEP_JOURNAL}" for node in self.nodes)
-        explicit = not (self.bare or self.world.release)
+        explicit = not self.bare
         yield (f"form {' '.join(self.nodes)} qs alerts {'bare' if self.bare else 'timeout=3'}" +
                f" smart=off isolation={60 * self.isolation}" * explicit + " fence" * self.fences)
         yield from ["manual"] * explicit

@@ -47,7 +47,7 @@ def _seeded(play, job):
     # The lab's machines have clocks of their own, and a mutant is caught by other means.
     if play.world.in_lab or "stage" in job:
         return admin.Admin(play, seed).steps()
-    fences = fenced.has_devices(seed) and not play.world.release
+    fences = fenced.has_devices(seed)
     if night.is_night(seed):
         return night.Night(play, seed, fences).steps()
     operator = (repair.Repair if repair.has_repair(seed) else

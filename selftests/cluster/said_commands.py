@@ -5,7 +5,7 @@ The rules yield as those of said_past.py.  A command has text, code and output, 
 """
 import re
 
-# Under release 0.4 these succeeded in silence.
+# These succeed in silence, or cron would mail their notes.
 SILENT = r"cm(run|move|restart)pkg( -f| -n node\d| [pm]\d)+"
 NOTE = "because AUTO_RUN is disabled; run cmmodpkg"
 # Deeds after which a cmclconfd may really need a restart.

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The judge of the sweep: a client is served, and the list of problems tells the truth."""
 import json
-import pathlib
 import re
 import socket
 import time
@@ -15,7 +14,6 @@ SERVICE = ("192.168.10.81", 7001)
 CLIENT = "198.51.100.1"
 BOUND_S = 60
 ARBITER = "quorum_server|lock_lun"
-TABLE = pathlib.Path(__file__).resolve().parents[2] / "Documentation/reference/problems.rst"
 # No single fault may cause these, so they do not excuse a missing takeover.
 INEXCUSABLE = re.compile("cluster_|package_|auto_run_disabled")
 # A busy host can cause these.
@@ -29,12 +27,6 @@ def server():
             return connection.recv(20).decode().strip() or None
     except OSError:
         return None
-
-
-def takeover(problem):
-    """Releases before 0.5 lack the field, so this tree's table answers for them."""
-    return problem.get("takeover") or re.search(
-        rf"^``{problem['id']}`` .*?:Takeover: (\w+)", TABLE.read_text(), re.M | re.S)[1]
 
 
 class Uptime:
@@ -125,9 +117,9 @@ class Uptime:
         self._until(self._reforming, suspect)
         self.step_served()
         problems = [one for one in self._problems(suspect) if not INEXCUSABLE.match(one["id"])]
-        unfit = {node for problem in problems if takeover(problem) == "unfit"
+        unfit = {node for problem in problems if problem["takeover"] == "unfit"
                  for node in (problem["node"], problem["part"], *problem.get("nodes", ()))}
-        if ({"none", "tie", "stalled"} & set(map(takeover, problems)) or
+        if ({"none", "tie", "stalled"} & {problem["takeover"] for problem in problems} or
                 set(self.world.on()) - {self.owner} <= unfit):
             self.player.say("the list says that there would be none", 8)
             return

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""cmdeleteconf, cmkeygen -r and mixed versions, while no real cmcld runs."""
+"""cmdeleteconf and cmkeygen -r, while no real cmcld runs."""
 import contextlib
 import glob
 import json
@@ -18,25 +18,22 @@ def keys(node):
             for path in glob.glob(node.path("key*"))}
 
 
-class ReleasedCmcld(socketserver.StreamRequestHandler):
-    """Answers as the first release does."""
+class IdleCmcld(socketserver.StreamRequestHandler):
+    """Is there, and refuses every request."""
 
     def handle(self):
         head = self.rfile.read(4)
         if not head:
             return
-        request = json.loads(self.rfile.read(struct.unpack(">I", head)[0]))
-        answer = {"error": "no such operation", "code": 95}
-        if request["op"] == "reload":
-            answer = {"result": {"message": "cmcld takes over changes of packages"}}
-        data = json.dumps(answer).encode()
+        self.rfile.read(struct.unpack(">I", head)[0])
+        data = json.dumps({"error": "no such operation", "code": 95}).encode()
         self.wfile.write(struct.pack(">I", len(data)) + data)
 
 
 @contextlib.contextmanager
-def released_cmcld(node):
+def idle_cmcld(node):
     path = os.path.join(node.run_dir, "cmcld.sock")
-    with socketserver.UnixStreamServer(path, ReleasedCmcld) as server:
+    with socketserver.UnixStreamServer(path, IdleCmcld) as server:
         threading.Thread(target=server.serve_forever, args=(0.05,)).start()
         try:
             yield
@@ -63,7 +60,7 @@ class Changes:
         self.created()
         self.bad(self.n1, ["Delete cluster demo"], "cmdeleteconf")
         self.bad(self.n1, ["not in other"], "cmdeleteconf", "-f", "-c", "other")
-        with released_cmcld(self.n3):
+        with idle_cmcld(self.n3):
             self.bad(self.n1, ["cmcld runs on node n3"], "cmdeleteconf", "-f")
         self.n3.stop()
         self.bad(self.n1, ["n3: ", "nothing was changed"], "cmdeleteconf", "-f")
@@ -75,21 +72,6 @@ class Changes:
         self.good(self.n1, "cmdeleteconf", "-f", "-c", "demo")
         assert self.net.digests() == {None}
         self.created()
-
-    def test_cmcld_behind(self):
-        """what a running cmcld of the first release does not know is refused, with its node"""
-        first = "ISOLATION_TIMEOUT 0\nQS_SMART_QUORUM off\n"
-        self.good(self.n1, "cmapplyconf", "-f", "-C", self.cluster(extra=first))
-        behind = "nothing was changed: node n2: its running cmcld is too old"
-        with released_cmcld(self.n2):
-            self.good(self.n1, "cmapplyconf", "-f", "--set", "AUTO_START_TIMEOUT=1min")
-            self.bad(self.n1, [behind, "failure_timeout"], "cmapplyconf", "-f", "-P",
-                     self.package("web"))
-            self.bad(self.n1, [behind], "cmapplyconf", "-f", "-C",
-                     self.cluster(extra=first + "MEMBER_TIMEOUT 2s\n"))
-            self.bad(self.n1, ["nothing was changed: node n2: its release is too old"],
-                     "cmkeygen", "-r")
-        assert all(list(keys(node)) == ["key"] for node in self.net.nodes)
 
     def test_key_interrupted(self):
         """nodes at different steps of cmkeygen -r reach each other, and any of them finishes"""

@@ -158,13 +158,3 @@ class Running:
             for count in 2, 1:
                 members.kill(members.nodes[count].name)
                 members.together(members.nodes[:count])
-
-    def test_running_module_behind(self):
-        """a module of the first release is named when the timing is to change"""
-        with Members(self) as members:
-            members.form()
-            members.kill("n2")
-            members.start(self.n2, "RELEASED_MODULE=1")
-            members.together()
-            members.timeout_s = 5
-            self.bad(self.n1, ["node n2: its loaded tocsin.ko is too old"], *members.applying())
