@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#define MOUNTS_MAX	(16 * 1024 * 1024)
+#include <storage/mounts.h>
 
 static void add(char text[LVMD_TEXT_MAX], const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
@@ -25,29 +25,23 @@ static void add(char text[LVMD_TEXT_MAX], const char *format, ...)
 	va_end(args);
 }
 
-/* "36 35 253:3 / /mnt rw ... - ext4 /dev/mapper/x rw" */
 static bool mounted(const struct lvmd_work *work, const struct lvm_dm *dm,
 		    char text[LVMD_TEXT_MAX])
 {
-	char path[BASE_PATH_MAX], number[32];
-	char *mounts, *rest, *line;
+	char path[BASE_PATH_MAX];
+	struct mounts mounts;
 	bool found = false;
 
 	base_str_print(path, sizeof(path), "%s/1/mountinfo", work->daemon->options.proc);
-	if (base_file_read(path, MOUNTS_MAX, &mounts) < 0)
+	if (mounts_read(&mounts, path))
 		return false;
-	base_str_print(number, sizeof(number), "%u:%u", dm->major, dm->minor);
-	for (rest = mounts; (line = strsep(&rest, "\n"));) {
-		char *field[5] = { NULL };
-
-		for (unsigned int i = 0; i < 5; i++)
-			field[i] = strsep(&line, " ");
-		if (!field[4] || strcmp(field[2], number))
+	for (u32 i = 0; i < mounts.count; i++) {
+		if (mounts.entry[i].major != dm->major || mounts.entry[i].minor != dm->minor)
 			continue;
-		add(text, "%s is mounted at %s", dm->lv, field[4]);
+		add(text, "%s is mounted at %s", dm->lv, mounts.entry[i].point);
 		found = true;
 	}
-	free(mounts);
+	mounts_free(&mounts);
 	return found;
 }
 

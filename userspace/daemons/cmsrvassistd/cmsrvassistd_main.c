@@ -13,16 +13,18 @@
 #include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_watch.h"
 
-#include <assist/assist_confine.h>
 #include <base/base_log.h>
 #include <base/base_notify.h>
 #include <base/base_option.h>
 #include <base/base_pause.h>
 #include <ipc/ipc.h>
+#include <storage/mounts.h>
 
 #include <signal.h>
 #include <stdlib.h>
+#include <sys/mount.h>
 #include <sys/stat.h>
+#include <systemd/sd-daemon.h>
 
 static const char usage[] =
 	"usage: cmsrvassistd [--socket PATH] [--state-dir DIR] [--cgroup DIR]\n"
@@ -85,6 +87,20 @@ static int cgroups_find(struct assistd *assistd)
 	return assistd_cgroup_base(assistd->cgroup, sizeof(assistd->cgroup));
 }
 
+/* Confined scripts need shared mounts (assist_confine.h). A container's root may be private. */
+static void mounts_share(void)
+{
+	const struct mount_entry *root;
+	struct mounts mounts;
+
+	if (sd_booted() <= 0 || mounts_read(&mounts, "/proc/self/mountinfo"))
+		return;
+	root = mounts_at(&mounts, "/");
+	if (!root || !root->shared)
+		mount(NULL, "/", NULL, MS_SHARED | MS_REC, NULL);
+	mounts_free(&mounts);
+}
+
 static int prepare(struct assistd *assistd)
 {
 	int err = directory_make(assistd->state_dir);
@@ -104,7 +120,7 @@ static int prepare(struct assistd *assistd)
 	if (err < 0)
 		return err;
 	assistd_barrier_inherit(assistd);
-	assist_confine_prepare();
+	mounts_share();
 	assistd_state_load(assistd);
 	assistd_sessions_recall(assistd);
 	if (pauses)

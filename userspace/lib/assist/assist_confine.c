@@ -5,7 +5,6 @@
 #include <fcntl.h>
 #include <sched.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <systemd/sd-daemon.h>
@@ -13,30 +12,6 @@
 
 #define COUNT(table)	(sizeof(table) / sizeof((table)[0]))
 #define MOUNT_FLAGS	(MS_NOSUID | MS_NODEV | MS_NOEXEC)
-#define MOUNTS_MAX	(16 << 20)
-
-static bool root_is_shared(char *mountinfo)
-{
-	char point[4], tag[8];
-	bool shared = false;
-
-	for (const char *line; (line = strsep(&mountinfo, "\n")); )
-		if (sscanf(line, "%*s %*s %*s %*s %3s %*s %7s", point, tag) == 2 &&
-		    !strcmp(point, "/"))
-			shared = !strcmp(tag, "shared:");
-	return shared;
-}
-
-void assist_confine_prepare(void)
-{
-	char *text;
-
-	if (sd_booted() <= 0 || base_file_read("/proc/self/mountinfo", MOUNTS_MAX, &text) < 0)
-		return;
-	if (!root_is_shared(text))
-		mount(NULL, "/", NULL, MS_SHARED | MS_REC, NULL);
-	free(text);
-}
 
 /* Mount an empty directory over @path, or /dev/null over a socket. What is missing is no error. */
 static int hide(const char *path)

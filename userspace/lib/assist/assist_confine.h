@@ -10,9 +10,6 @@
 
 #include <stdbool.h>
 
-/* Make the host's mounts shared if its root is not, as in a container. Call it once. */
-void assist_confine_prepare(void);
-
 /* Confine this process, which has one thread and is in @cgroup. Return: 0 or -errno. */
 int assist_confine(const char *cgroup);
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * mounts: what is mounted where, as the kernel says (mountinfo).  No file system is
- * touched: one whose server or disk is dead delays nobody.
+ * touched: one whose server or disk is dead delays nobody. So libmount only parses; its
+ * searches and comparisons may resolve paths.
  */
 #ifndef TOCSIN_MOUNTS_H
 #define TOCSIN_MOUNTS_H
@@ -15,6 +16,7 @@
  * @parent: id of the mount that it is mounted on
  * @root: what it shows of the file system; "/" unless it is a bind mount or a subvolume
  * @options: of the mount; @super_options: of the file system. Both begin with ro or rw
+ * @shared: mounts below it propagate to its peers
  */
 struct mount_entry {
 	unsigned int id;
@@ -27,22 +29,21 @@ struct mount_entry {
 	const char *options;
 	const char *super_options;
 	const char *root;
+	bool shared;
 };
 
 /* In the order in which they were mounted, as far as one is on top of the other. */
 struct mounts {
-	char *text;
+	struct libmnt_table *table;
 	u32 count;
 	struct mount_entry *entry;
 };
 
 /* @path: "/proc/self/mountinfo", or another process's. Return: 0 or -errno. */
 int mounts_read(struct mounts *mounts, const char *path);
-/* The same from text, which is taken over, also after an error. */
-int mounts_parse(struct mounts *mounts, char *text);
 void mounts_free(struct mounts *mounts);
 /* Undo the \ooo by which tables in /proc write white space in a path. */
-void mounts_unescape(char *text);
+void mounts_unescape(char *word);
 
 /* The mount that is seen at exactly this directory; NULL: none. */
 const struct mount_entry *mounts_at(const struct mounts *mounts, const char *directory);

@@ -9,31 +9,25 @@
 
 #include <base/base.h>
 #include <base/base_log.h>
+#include <storage/mounts.h>
 
 #include <fcntl.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define MOUNTS_MAX	(256U * 1024)
+#define CGROUPS_MAX	(256U * 1024)
 #define EVENTS_MAX	4096
 
 int assistd_cgroup_mount(char *out, size_t size)
 {
-	char *text, *line, *save = NULL, path[ASSISTD_PATH_MAX];
-	ssize_t length = base_file_read("/proc/self/mountinfo", MOUNTS_MAX, &text);
-	int err = -ENOENT;
+	struct mounts mounts;
+	int err = mounts_read(&mounts, "/proc/self/mountinfo") ?: -ENOENT;
 
-	if (length < 0)
-		return (int)length;
-	for (line = strtok_r(text, "\n", &save); line; line = strtok_r(NULL, "\n", &save)) {
-		if (!strstr(line, " - cgroup2 ") ||
-		    sscanf(line, "%*s %*s %*s %*s %511s", path) != 1)
-			continue;
-		err = base_str_copy(out, size, path);
-		break;
-	}
-	free(text);
+	for (u32 i = 0; i < mounts.count && err == -ENOENT; i++)
+		if (!strcmp(mounts.entry[i].type, "cgroup2"))
+			err = base_str_copy(out, size, mounts.entry[i].point);
+	mounts_free(&mounts);
 	return err;
 }
 
@@ -45,7 +39,7 @@ int assistd_cgroup_base(char *out, size_t size)
 
 	if (err)
 		return err;
-	length = base_file_read("/proc/self/cgroup", MOUNTS_MAX, &text);
+	length = base_file_read("/proc/self/cgroup", CGROUPS_MAX, &text);
 	if (length < 0)
 		return (int)length;
 	own = strstr(text, "0::/");
