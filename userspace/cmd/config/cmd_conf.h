@@ -114,6 +114,8 @@ int cmd_conf_installed(struct conf **conf);
  * Return: CMD_OK, or CMD_FAILED after a message.
  */
 int cmd_conf_call(const char *op, json_t *args, json_t **result);
+/* The same for the cmclconfd of @node. */
+int cmd_conf_call_node(const char *node, const char *op, json_t *args, json_t **result);
 
 /* {name, addresses} of a node, for requests. */
 json_t *cmd_conf_node(const struct conf_node *node);

@@ -2,6 +2,7 @@
 /* The way to this node's cmclconfd, and to the installed configuration. */
 #include "cmd_conf.h"
 #include "cmd.h"
+#include "cmd_cluster.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -21,9 +22,8 @@ static void show_progress(void *arg, json_t *progress)
 		cmd_progress("%s", json_string_value(progress));
 }
 
-int cmd_conf_call(const char *op, json_t *args, json_t **result)
+int cmd_conf_call_node(const char *node, const char *op, json_t *args, json_t **result)
 {
-	const char *path = cmd_path(CMD_RUN, "cmclconfd.sock");
 	struct ipc_call call = {
 		.op = op,
 		.args = args,
@@ -31,11 +31,10 @@ int cmd_conf_call(const char *op, json_t *args, json_t **result)
 		.progress = show_progress,
 	};
 	json_t *reply = NULL;
-	int err = ipc_call_path(path, &call, &reply);
+	int err = cluster_request(node, "cmclconfd", &call, &reply);
 	int code = CMD_OK;
 
 	cmd_progress_end();
-	json_decref(args);
 	if (!err) {
 		*result = reply;
 		return CMD_OK;
@@ -44,7 +43,7 @@ int cmd_conf_call(const char *op, json_t *args, json_t **result)
 		code = cmd_error("%s", json_string_value(reply));
 	else if (err == -ENOENT || err == -ECONNREFUSED)
 		code = cmd_error("cmclconfd does not answer at %s; run systemctl start "
-				 "tocsin-cmclconfd.socket", path);
+				 "tocsin-cmclconfd.socket", cmd_path(CMD_RUN, "cmclconfd.sock"));
 	else if (err == -ECONNRESET)
 		code = cmd_error("cmclconfd on this node stopped before it answered; repeat the "
 				 "command, on another node if this one is shutting down");
@@ -52,6 +51,11 @@ int cmd_conf_call(const char *op, json_t *args, json_t **result)
 		code = cmd_error("cmclconfd: %s: %s", op, strerror(-err));
 	json_decref(reply);
 	return code;
+}
+
+int cmd_conf_call(const char *op, json_t *args, json_t **result)
+{
+	return cmd_conf_call_node(NULL, op, args, result);
 }
 
 int cmd_conf_installed(struct conf **conf)

@@ -34,19 +34,7 @@ void examine_found(const struct examination *exam, const char *node, const char 
 /* Takes over @args.  Return: the answer of that node's cmclconfd, or NULL. */
 static json_t *ask(const char *node, const char *op, json_t *args)
 {
-	struct ipc_call call = { .op = op, .args = args, .timeout_ns = ANSWER_NS };
-	json_t *reply = NULL;
-
-	if (strcmp(node, cluster_self())) {
-		call.op = "node-call";
-		call.args = utf8_pack("{s:s, s:s, s:o}", "node", node, "op", op, "args", args);
-	}
-	if (ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply)) {
-		json_decref(reply);
-		reply = NULL;
-	}
-	json_decref(call.args);
-	return reply;
+	return cluster_answer(cluster_other(node), "cmclconfd", op, args, ANSWER_NS);
 }
 
 static void collect(const struct examination *exam, const char *node)

@@ -34,8 +34,7 @@ static const struct cmd_help help = {
 
 static int node_call(const char *node, const char *op, const char *id, json_t **result)
 {
-	return cmd_conf_call("node-call", utf8_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", op,
-						    "args", "cluster_id", id), result);
+	return cmd_conf_call_node(node, op, utf8_pack("{s:s}", "cluster_id", id), result);
 }
 
 /* cmhaltcl works only on a member. */

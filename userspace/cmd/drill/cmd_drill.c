@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_drill.h"
+#include "cmd_cluster.h"
 
 #include <stdarg.h>
 #include <status/reports.h>
@@ -15,14 +16,11 @@ static void progress_show(void *arg, json_t *progress)
 
 json_t *drill_call(struct drill *drill, const char *node, const char *op, json_t *args)
 {
-	json_auto_t *reply = NULL, *whole = !node ? args :
-		utf8_pack("{s:s,s:s,s:o}", "node", node, "op", op, "args", args);
 	const struct ipc_call call = {
-		.op = node ? "node-call" : op, .args = whole, .timeout_ns = SILENCE_NS,
-		.progress = progress_show,
+		.op = op, .args = args, .timeout_ns = SILENCE_NS, .progress = progress_show,
 	};
-	int err = ipc_call_path(cmd_path(CMD_RUN, node ? "cmclconfd.sock" : "cmcld.sock"), &call,
-				&reply);
+	json_auto_t *reply = NULL;
+	int err = cluster_request(node, node ? "cmclconfd" : "cmcld", &call, &reply);
 
 	if (!err)
 		return json_incref(reply);

@@ -62,17 +62,36 @@ static void show_note(const json_t *result)
 		cmd_error("%s", note);
 }
 
-static int transact(const char *path, struct ipc_call *call, json_t **reply)
+int cluster_request(const char *node, const char *daemon, const struct ipc_call *call,
+		    json_t **reply)
 {
+	int error = ipc_call_node(cmd_path(CMD_RUN, "."), node, daemon, call, reply);
+
+	json_decref(call->args);
+	return error;
+}
+
+json_t *cluster_answer(const char *node, const char *daemon, const char *op, json_t *args,
+		       u64 timeout_ns)
+{
+	const struct ipc_call call = { .op = op, .args = args, .timeout_ns = timeout_ns };
+	json_auto_t *reply = NULL;
+
+	return cluster_request(node, daemon, &call, &reply) ? NULL : json_incref(reply);
+}
+
+static int transact(const char *node, const char *daemon, const char *op, json_t *args,
+		    json_t **reply)
+{
+	const struct ipc_call call = {
+		.op = op, .args = args, .timeout_ns = SILENCE_NS, .progress = show_progress,
+	};
 	int error;
 
-	call->timeout_ns = SILENCE_NS;
-	call->progress = show_progress;
-	cmd_interrupt_begin(call);
-	error = ipc_call_path(path, call, reply);
+	cmd_interrupt_begin(&call);
+	error = cluster_request(node, daemon, &call, reply);
 	cmd_interrupt_end();
 	cmd_progress_end();
-	json_decref(call->args);
 	return error;
 }
 
@@ -92,21 +111,20 @@ static int conclude(const char *who, int error, json_t *reply, json_t **result)
 	return CMD_OK;
 }
 
-static int call_path(const char *who, const char *path, struct ipc_call *call,
-		     json_t **result)
+static int call_daemon(const char *node, const char *daemon, const char *op, json_t *args,
+		       json_t **result)
 {
 	json_t *reply = NULL;
-	int error = transact(path, call, &reply);
+	int error = transact(node, daemon, op, args, &reply);
 
-	return conclude(who, error, reply, result);
+	return conclude(node ? "cmclconfd" : daemon, error, reply, result);
 }
 
 int cluster_call_unless(bool (*needless)(const void *arg), const void *arg, const char *op,
 			json_t *args, json_t **result)
 {
-	struct ipc_call call = { .op = op, .args = args };
 	json_t *reply = NULL;
-	int error = transact(cmd_path(CMD_RUN, "cmcld.sock"), &call, &reply);
+	int error = transact(NULL, "cmcld", op, args, &reply);
 
 	if (error != -EALREADY || !needless(arg))
 		return conclude("cmcld", error, reply, result);
@@ -116,41 +134,28 @@ int cluster_call_unless(bool (*needless)(const void *arg), const void *arg, cons
 
 int cluster_call(const char *op, json_t *args, json_t **result)
 {
-	struct ipc_call call = { .op = op, .args = args };
-
-	return call_path("cmcld", cmd_path(CMD_RUN, "cmcld.sock"), &call, result);
+	return call_daemon(NULL, "cmcld", op, args, result);
 }
 
 int cluster_conf_call(const char *op, json_t *args, json_t **result)
 {
-	struct ipc_call call = { .op = op, .args = args };
-
-	return call_path("cmclconfd", cmd_path(CMD_RUN, "cmclconfd.sock"), &call, result);
+	return call_daemon(NULL, "cmclconfd", op, args, result);
 }
 
 int cluster_lvm_call(const char *op, json_t *args, json_t **result)
 {
-	struct ipc_call call = { .op = op, .args = args };
-
-	return call_path("cmlvmd", cmd_path(CMD_RUN, "cmlvmd.sock"), &call, result);
+	return call_daemon(NULL, "cmlvmd", op, args, result);
 }
 
 int cluster_tape_call(const char *op, json_t *args, json_t **result)
 {
-	struct ipc_call call = { .op = op, .args = args };
-
-	return call_path("cmtaped", cmd_path(CMD_RUN, "cmtaped.sock"), &call, result);
+	return call_daemon(NULL, "cmtaped", op, args, result);
 }
 
 int cluster_node_call(const char *node, const char *op, json_t *args,
 		      json_t **result)
 {
-	struct ipc_call call = { .op = "node-call" };
-
-	call.args = utf8_pack("{s:s,s:s,s:o}", "node", node, "op", op, "args",
-			      args ? args : json_object());
-	return call_path("cmclconfd", cmd_path(CMD_RUN, "cmclconfd.sock"), &call,
-			 result);
+	return call_daemon(node, "cmclconfd", op, args, result);
 }
 
 const char *cluster_silent(const char *node)
@@ -173,13 +178,10 @@ int cluster_silent_check(const char *node)
 
 int cluster_node_answers(const char *node, bool *answers)
 {
-	struct ipc_call call = { .op = "node-call", .timeout_ns = PING_NS };
+	const struct ipc_call call = { .op = "ping", .timeout_ns = PING_NS };
 	json_auto_t *reply = NULL;
-	int error;
+	int error = cluster_request(node, "cmclconfd", &call, &reply);
 
-	call.args = utf8_pack("{s:s,s:s,s:{}}", "node", node, "op", "ping", "args");
-	error = ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply);
-	json_decref(call.args);
 	*answers = !error;
 	if (error && error != -ETIMEDOUT && !reply)
 		return explain("cmclconfd", error, reply);
@@ -189,12 +191,7 @@ int cluster_node_answers(const char *node, bool *answers)
 int cluster_remote_call(const char *node, const char *op, json_t *args,
 			json_t **result)
 {
-	if (!strcmp(node, cluster_self()))
-		return cluster_call(op, args, result);
-	return cluster_node_call(node, "cmcld",
-				 utf8_pack("{s:s,s:o}", "op", op, "args",
-					   args ? args : json_object()),
-				 result);
+	return call_daemon(cluster_other(node), "cmcld", op, args, result);
 }
 
 void cluster_preview_print(const json_t *result)
@@ -222,8 +219,7 @@ int cluster_preview(const char *node, const char *op, json_t *args)
 
 int cluster_status(json_t **status)
 {
-	struct ipc_call call = { .op = "status" };
-	int error = transact(cmd_path(CMD_RUN, "cmcld.sock"), &call, status);
+	int error = transact(NULL, "cmcld", "status", NULL, status);
 	int code = CMD_OK;
 
 	if (!error)
@@ -240,6 +236,11 @@ const char *cluster_self(void)
 	return base_host_name();
 }
 
+const char *cluster_other(const char *node)
+{
+	return strcmp(node, cluster_self()) ? node : NULL;
+}
+
 static bool member_runs(const json_t *status, const char *node)
 {
 	return base_json_is(base_json_named(json_object_get(status, "nodes"), node), "state",
@@ -248,20 +249,7 @@ static bool member_runs(const json_t *status, const char *node)
 
 json_t *cluster_ask(const char *node, const char *op, json_t *args)
 {
-	struct ipc_call call = { .op = op, .args = args, .timeout_ns = 5 * CORE_NS_PER_S };
-	const char *path = cmd_path(CMD_RUN, "cmcld.sock");
-	json_auto_t *result = NULL;
-	int error;
-
-	if (strcmp(node, cluster_self())) {
-		call.op = "node-call";
-		call.args = utf8_pack("{s:s,s:s,s:{s:s,s:o}}", "node", node, "op",
-				      "cmcld", "args", "op", op, "args", args ?: json_object());
-		path = cmd_path(CMD_RUN, "cmclconfd.sock");
-	}
-	error = ipc_call_path(path, &call, &result);
-	json_decref(call.args);
-	return error ? NULL : json_incref(result);
+	return cluster_answer(cluster_other(node), "cmcld", op, args, 5 * CORE_NS_PER_S);
 }
 
 static bool ask(const char *node, const char *op, json_t **result)
@@ -364,10 +352,9 @@ const char *cluster_member(void)
 
 static json_t *nodes_told(void)
 {
-	struct ipc_call call = { .op = "nodes" };
 	json_t *result = NULL, *names;
 
-	if (call_path("cmclconfd", cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &result))
+	if (call_daemon(NULL, "cmclconfd", "nodes", NULL, &result))
 		return NULL;
 	names = json_incref(json_object_get(result, "nodes"));
 	json_decref(result);

@@ -7,7 +7,21 @@
 #ifndef TOCSIN_CMD_CLUSTER_H
 #define TOCSIN_CMD_CLUSTER_H
 
+#include <base/base.h>
 #include <base/jsontext.h>
+
+struct ipc_call;
+
+/* ipc_call_node() for a command. It takes over the args of @call, and prints nothing. */
+int cluster_request(const char *node, const char *daemon, const struct ipc_call *call,
+		    json_t **reply);
+
+/* The same where the kind of failure does not matter.  Return: the answer, or NULL. */
+json_t *cluster_answer(const char *node, const char *daemon, const char *op, json_t *args,
+		       u64 timeout_ns);
+
+/* Return: @node, or NULL for this node, which the two functions above then ask directly. */
+const char *cluster_other(const char *node);
 
 /**
  * cluster_call - ask this node's cmcld; progress goes to the terminal

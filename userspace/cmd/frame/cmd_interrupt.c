@@ -45,15 +45,10 @@ static const char *move_warning(const char *name)
 /* Return: NULL if @call neither halts nor moves. */
 static const char *warning_of(const struct ipc_call *call)
 {
-	const json_t *args = call->args;
 	const char *op = call->op;
 
-	/* A request for another node is wrapped for each daemon that passes it on. */
-	for (; !strcmp(op, "node-call") || !strcmp(op, "cmcld");
-	     args = json_object_get(args, "args"))
-		op = base_json_text(args, "op");
 	if (!strcmp(op, "movepkg"))
-		return move_warning(base_json_text(args, "package"));
+		return move_warning(base_json_text(call->args, "package"));
 	if (!strcmp(op, "standby") || !strcmp(op, "leave"))
 		return move_warning(NULL);
 	if (!strcmp(op, "haltpkg") || !strcmp(op, "restartpkg") || !strcmp(op, "haltcl"))

@@ -41,14 +41,7 @@ static void print_addresses(const json_t *list)
 /* Return: the node's answer to "alert-get", or NULL. Only a member can be asked quickly. */
 static json_t *state_of(const char *node)
 {
-	json_auto_t *args = utf8_pack("{s:s, s:s}", "node", node, "op", "alert-get");
-	const struct ipc_call call = { .op = "node-call", .args = args, .timeout_ns = ANSWER_NS };
-	json_t *reply = NULL;
-
-	if (!ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply))
-		return reply;
-	json_decref(reply);
-	return NULL;
+	return cluster_answer(node, "cmclconfd", "alert-get", NULL, ANSWER_NS);
 }
 
 static void print_outbox(const json_t *book)

@@ -9,7 +9,6 @@
 #include <errno.h>
 #include <string.h>
 #include <base/base_json.h>
-#include <ipc/ipc.h>
 #include <status/redact.h>
 #include <status/reports.h>
 #include <status/story.h>
@@ -66,20 +65,16 @@ static bool add_dump(json_t *nodes, const json_t *story)
 {
 	const char *lost = json_string_value(json_object_get(story, "lost"));
 	double begin = (double)json_integer_value(json_object_get(story, "begin_us")) / 1e6;
-	json_t *node = lost ? base_json_named(nodes, lost) : NULL, *crash = NULL;
-	struct ipc_call call = { .op = "node-call", .timeout_ns = CRASH_NS_MAX };
+	json_t *node = lost ? base_json_named(nodes, lost) : NULL, *crash;
 
 	if (!node || json_object_get(node, "error") || geteuid())
 		return false;
 	cmd_progress("looking for a crash dump on %s", lost);
-	call.args = utf8_pack("{s:s,s:s,s:{s:f,s:f}}", "node", lost, "op", "crash", "args",
-			      "since", begin - DUMP_BEFORE_S, "until", begin + DUMP_AFTER_S);
-	if (!ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &crash))
-		json_object_set(node, "crash", crash);
-	json_decref(call.args);
-	json_decref(crash);
+	crash = cluster_answer(lost, "cmclconfd", "crash",
+			       utf8_pack("{s:f,s:f}", "since", begin - DUMP_BEFORE_S,
+					 "until", begin + DUMP_AFTER_S), CRASH_NS_MAX);
 	cmd_progress_end();
-	return json_object_get(node, "crash") != NULL;
+	return crash && !json_object_set_new(node, "crash", crash);
 }
 
 static int show(json_t *story, const char *package, const struct options *options)
@@ -123,21 +118,11 @@ static int list(const struct options *options, const char *package)
 	return CMD_OK;
 }
 
-/* @args: taken over. Return: the answer, or NULL without a message. */
-static json_t *ask(const char *socket, const char *op, json_t *args, u64 timeout_ns)
-{
-	const struct ipc_call call = { .op = op, .args = args, .timeout_ns = timeout_ns };
-	json_auto_t *answer = NULL;
-	int err = ipc_call_path(cmd_path(CMD_RUN, socket), &call, &answer);
-
-	json_decref(args);
-	return err ? NULL : json_incref(answer);
-}
-
 /* A member's, else this node's, or an empty one. Only nodes that have just answered are asked. */
 static json_t *status_get(const json_t *nodes)
 {
-	json_auto_t *own = ask("cmcld.sock", "status", NULL, STATUS_NS), *reports = NULL;
+	json_auto_t *own = cluster_answer(NULL, "cmcld", "status", NULL, STATUS_NS);
+	json_auto_t *reports = NULL;
 	json_auto_t *reachable = utf8_pack("{s:s,s:[]}", "self", cluster_self(), "nodes");
 	json_t *node;
 	size_t at;
@@ -165,9 +150,9 @@ static bool fails_checks(const char *package, const char *node)
 /* The coordinator tries the move on a copy of its state. */
 static bool may_move(const char *package, const char *node)
 {
-	json_auto_t *preview = ask("cmcld.sock", "preview",
-				   utf8_pack("{s:s,s:{s:s,s:s}}", "op", "movepkg", "args",
-					     "package", package, "node", node), STATUS_NS);
+	json_t *move = utf8_pack("{s:s,s:{s:s,s:s}}", "op", "movepkg", "args", "package", package,
+				 "node", node);
+	json_auto_t *preview = cluster_answer(NULL, "cmcld", "preview", move, STATUS_NS);
 
 	return base_json_is(base_json_find(json_object_get(preview, "effects"), "package", package),
 			    "to", node) && !fails_checks(package, node);
@@ -232,7 +217,7 @@ static void incident_refresh(const struct options *options, const char *package,
 	size_t at;
 
 	json_object_set_new(args, "local", json_true());
-	latest = ask("cmclconfd.sock", "incidents", args, STATUS_NS);
+	latest = cluster_answer(NULL, "cmclconfd", "incidents", args, STATUS_NS);
 	incident = json_object_get(latest, "incident");
 	if (!incident || json_equal(incident, json_object_get(*found, "incident")))
 		return;
@@ -268,8 +253,8 @@ static void sources_redact(json_t *nodes, json_t **status, json_t **reports)
 
 static int tell(const struct options *options, const char *package)
 {
-	json_auto_t *found = ask("cmclconfd.sock", "incidents", record_args(options, package),
-				 RECORD_NS);
+	json_auto_t *found = cluster_answer(NULL, "cmclconfd", "incidents",
+					    record_args(options, package), RECORD_NS);
 	json_auto_t *nodes = NULL, *status = NULL, *story = NULL, *history = NULL, *reports = NULL;
 	struct story_question question;
 	int code;
@@ -286,7 +271,7 @@ static int tell(const struct options *options, const char *package)
 		reports = reports_ask(cmd_path(CMD_RUN, "."), status, REPORTS_NS);
 	if (options->redact)
 		sources_redact(nodes, &status, &reports);
-	history = ask("cmclconfd.sock", "history-list", json_object(), STATUS_NS);
+	history = cluster_answer(NULL, "cmclconfd", "history-list", json_object(), STATUS_NS);
 	question = (struct story_question){ nodes, package, options->incident, found, status,
 					    json_object_get(history, "history"), may_move,
 					    reports };

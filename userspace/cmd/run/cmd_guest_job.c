@@ -32,11 +32,12 @@ static json_t *guests_list(void)
 
 static int job_request(const char *package, const char *node, json_t **reply)
 {
-	json_auto_t *args = utf8_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", "guest-job", "args",
-				      "package", package);
-	const struct ipc_call call = { .op = "node-call", .args = args, .timeout_ns = ANSWER_NS };
+	const struct ipc_call call = {
+		.op = "guest-job", .args = utf8_pack("{s:s}", "package", package),
+		.timeout_ns = ANSWER_NS,
+	};
 
-	return ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, reply);
+	return cluster_request(node, "cmclconfd", &call, reply);
 }
 
 static int effects_check(const json_t *effects, const json_t *guests)

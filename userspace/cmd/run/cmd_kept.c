@@ -4,22 +4,19 @@
 #include <stdlib.h>
 #include <base/base.h>
 #include <base/base_json.h>
-#include <ipc/ipc.h>
 
 #include "cmd.h"
 #include "cmd_cluster.h"
 
 static bool fetch(const char *node, u64 cluster, struct pkg_kept *kept)
 {
-	json_auto_t *args = utf8_pack("{s:s, s:s, s:{}}", "node", node, "op", "kept-get", "args");
-	struct ipc_call call = { .op = "node-call", .args = args, .timeout_ns = 5 * BASE_NS_PER_S };
-	json_auto_t *reply = NULL;
+	json_auto_t *reply = cluster_silent(node) ? NULL :
+		cluster_answer(node, "cmclconfd", "kept-get", NULL, 5 * BASE_NS_PER_S);
 	size_t size;
 	u8 *bytes;
 	bool good;
 
-	if (cluster_silent(node) ||
-	    ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply))
+	if (!reply)
 		return false;
 	size = strlen(base_json_text(reply, "data")) / 2;
 	bytes = malloc(size + 1);

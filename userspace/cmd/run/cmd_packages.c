@@ -54,17 +54,15 @@ void cmd_packages_sort(const json_t *status, char **names, int count, bool halti
 
 int cmd_package_check(const char *package, const char *node, const char *unchecked)
 {
-	struct ipc_call call = { .op = "node-call", .timeout_ns = ANSWER_NS };
+	struct ipc_call call = { .op = "verify-package", .timeout_ns = ANSWER_NS };
 	json_auto_t *reply = NULL;
 	const json_t *fault;
 	int error, code = CMD_OK;
 	size_t at;
 
 	cmd_progress("checking %s on %s", package, node);
-	call.args = utf8_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", "verify-package", "args",
-			      "package", package);
-	error = ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply);
-	json_decref(call.args);
+	call.args = utf8_pack("{s:s}", "package", package);
+	error = cluster_request(node, "cmclconfd", &call, &reply);
 	cmd_progress_end();
 	if (error == -EOPNOTSUPP) {
 		cmd_error("warning: %s runs an earlier release, and cannot check %s", node,

@@ -137,21 +137,15 @@ void lvmd_journal_reset(struct lvmd_work *work)
 
 /* ---- those of all nodes ---- */
 
-/* @args are taken over. Return: the result, or NULL. */
-static json_t *cmclconfd_ask(const struct lvmd_work *work, const char *op, json_t *args)
+/* @node: NULL for this one. Return: the result, or NULL. */
+static json_t *ask(const struct lvmd_work *work, const char *node, const char *daemon,
+		   const char *op)
 {
-	struct ipc_call call = { .op = op, .args = args, .timeout_ns = ANSWER_NS };
-	char path[BASE_PATH_MAX];
-	json_t *reply = NULL;
-	int err;
+	const struct ipc_call call = { .op = op, .timeout_ns = ANSWER_NS };
+	json_auto_t *reply = NULL;
+	int err = ipc_call_node(work->daemon->options.run, node, daemon, &call, &reply);
 
-	base_str_print(path, sizeof(path), "%s/cmclconfd.sock", work->daemon->options.run);
-	err = ipc_call_path(path, &call, &reply);
-	json_decref(args);
-	if (!err)
-		return reply;
-	json_decref(reply);
-	return NULL;
+	return err ? NULL : json_incref(reply);
 }
 
 static json_t *journal_ask(const struct lvmd_work *work, const char *node)
@@ -160,8 +154,7 @@ static json_t *journal_ask(const struct lvmd_work *work, const char *node)
 
 	if (!strcmp(node, work->node.name))
 		return lvmd_journal_get(work->daemon);
-	status = cmclconfd_ask(work, "node-call", utf8_pack("{s:s,s:s,s:{s:s}}", "node", node, "op",
-							    "cmlvmd", "args", "op", "status"));
+	status = ask(work, node, "cmlvmd", "status");
 	journal = json_object_get(status, "mirrors");
 	journal = is_journal(journal) ? json_incref(journal) : NULL;
 	json_decref(status);
@@ -171,7 +164,7 @@ static json_t *journal_ask(const struct lvmd_work *work, const char *node)
 /* @all: the first node without an answer ends it, and the result is NULL */
 static json_t *journals_ask(const struct lvmd_work *work, bool all)
 {
-	json_t *nodes = cmclconfd_ask(work, "nodes", NULL), *journals = NULL, *node;
+	json_t *nodes = ask(work, NULL, "cmclconfd", "nodes"), *journals = NULL, *node;
 	size_t i;
 
 	if (json_array_size(json_object_get(nodes, "nodes")))

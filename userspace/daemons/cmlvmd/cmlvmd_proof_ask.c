@@ -48,14 +48,12 @@ struct batch {
 	struct question question[CONF_NODES_MAX];
 };
 
-static int call(const struct lvmd *daemon, const char *socket, const char *op, json_t *args,
-		json_t **reply)
+static int call(const struct lvmd *daemon, const char *node, const char *whom, const char *op,
+		json_t *args, json_t **reply)
 {
 	const struct ipc_call request = { .op = op, .args = args, .timeout_ns = ANSWER_NS };
-	char path[BASE_PATH_MAX];
 
-	base_str_print(path, sizeof(path), "%s/%s", daemon->options.run, socket);
-	return ipc_call_path(path, &request, reply);
+	return ipc_call_node(daemon->options.run, node, whom, &request, reply);
 }
 
 /* ---- whom to ask ---- */
@@ -162,10 +160,10 @@ static void node_ask(void *arg, size_t index)
 
 	for (size_t i = 0; i < question->count; i++)
 		json_array_append_new(ids, utf8_string(batch->disk[question->disks[i]].id));
-	args = utf8_pack("{s:s,s:s,s:{s:s,s:{s:o,s:o}}}", "node", question->node, "op", "cmlvmd",
-			 "args", "op", "witness", "args", "disks", ids, "key",
+	args = utf8_pack("{s:o,s:o}", "disks", ids, "key",
 			 utf8_sprintf("0x%016llx", (unsigned long long)batch->key));
-	question->err = call(batch->daemon, "cmclconfd.sock", "node-call", args, &question->reply);
+	question->err = call(batch->daemon, question->node, "cmlvmd", "witness", args,
+			     &question->reply);
 }
 
 static const char *answer_at(const struct question *question, size_t index)
@@ -280,7 +278,7 @@ static bool batch_run(const struct lvmd *daemon, u64 begin_ns)
 		return false;
 	batch->daemon = daemon;
 	batch->others = lvmd_node_others(daemon);
-	if (batch->others && !call(daemon, "cmcld.sock", "holds", NULL, &batch->cluster))
+	if (batch->others && !call(daemon, NULL, "cmcld", "holds", NULL, &batch->cluster))
 		batch_plan(batch, begin_ns);
 	if (batch->count) {
 		base_pool_each(batch->question_count, NODES_AT_ONCE, node_ask, batch);

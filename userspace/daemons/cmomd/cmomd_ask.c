@@ -2,7 +2,6 @@
 #include "cmomd_ask.h"
 
 #include <stdlib.h>
-#include <status/reports.h>
 
 /* cmclconfd serves 32 at a time, and others want some of them. */
 #define NODES_AT_ONCE	24
@@ -168,8 +167,8 @@ static void ask_run(struct ipc_job *job)
 	const char *daemon = *ask->node ? "cmclconfd" : ask->daemon;
 	struct ipc_call call = { .op = ask->op, .args = job->args, .timeout_ns = SILENCE_NS };
 	json_t *reply = NULL;
-	int err = reports_call(ask->omd->options.run, *ask->node ? ask->node : NULL, ask->daemon,
-			       &call, &reply);
+	int err = ipc_call_node(ask->omd->options.run, *ask->node ? ask->node : NULL, ask->daemon,
+				&call, &reply);
 
 	if (!err)
 		job->result = reply;

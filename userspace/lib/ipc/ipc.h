@@ -76,6 +76,15 @@ int ipc_call(int fd, const struct ipc_call *call, json_t **reply);
 /* Connect, call, close. */
 int ipc_call_path(const char *path, const struct ipc_call *call, json_t **reply);
 
+/**
+ * ipc_call_node - ipc_call_path() to @daemon of any node
+ * @run: the directory of this node's sockets
+ * @node: NULL: ask this node's daemon directly. A named node, this one included, is asked through
+ *	this node's cmclconfd, which holds the cluster's key.
+ */
+int ipc_call_node(const char *run, const char *node, const char *daemon,
+		  const struct ipc_call *call, json_t **reply);
+
 /* ---- server ---- */
 
 enum ipc_role {

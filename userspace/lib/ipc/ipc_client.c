@@ -106,3 +106,24 @@ int ipc_call_path(const char *path, const struct ipc_call *call, json_t **reply)
 	close(fd);
 	return err;
 }
+
+int ipc_call_node(const char *run, const char *node, const char *daemon,
+		  const struct ipc_call *call, json_t **reply)
+{
+	struct ipc_call wrapped = *call;
+	json_auto_t *args = NULL;
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), "%s/%s.sock", run, node ? "cmclconfd" : daemon);
+	if (!node)
+		return ipc_call_path(path, call, reply);
+	args = utf8_pack("{s:s,s:o}", "op", call->op, "args",
+			 json_incref(call->args) ?: json_object());
+	/* The node's cmclconfd passes on a request that is named after another daemon. */
+	if (strcmp(daemon, "cmclconfd"))
+		args = utf8_pack("{s:s,s:o}", "op", daemon, "args", args);
+	json_object_set_new(args, "node", utf8_string(node));
+	wrapped.op = "node-call";
+	wrapped.args = args;
+	return ipc_call_path(path, &wrapped, reply);
+}

@@ -41,20 +41,8 @@ json_t *reports_questions(const json_t *status);
 json_t *reports_collect(const json_t *status, size_t at_once,
 			json_t *(*ask)(const void *arg, const json_t *question), const void *arg);
 
-struct ipc_call;
-
 /**
- * reports_call - send one request to @daemon of any node; blocks, and returns as ipc_call()
- * @run: the directory of this node's sockets
- * @node: NULL for this node. Other nodes are asked through this node's cmclconfd, which holds the
- *	cluster's key.
- * @request: its args must be an object
- */
-int reports_call(const char *run, const char *node, const char *daemon,
-		 const struct ipc_call *request, json_t **reply);
-
-/**
- * reports_ask - reports_collect() with reports_call(); blocks for up to @patience_ns
+ * reports_ask - reports_collect() with ipc_call_node(); blocks for up to @patience_ns
  * @run: the directory of this node's sockets
  * Return: new reports.
  */

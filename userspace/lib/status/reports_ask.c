@@ -50,28 +50,6 @@ json_t *reports_collect(const json_t *status, size_t at_once,
 	return reports;
 }
 
-int reports_call(const char *run, const char *node, const char *daemon,
-		 const struct ipc_call *request, json_t **reply)
-{
-	struct ipc_call call = *request;
-	char path[BASE_PATH_MAX];
-	int err;
-
-	base_str_print(path, sizeof(path), "%s/%s.sock", run, node ? "cmclconfd" : daemon);
-	if (!node)
-		return ipc_call_path(path, request, reply);
-	call.op = "node-call";
-	if (!strcmp(daemon, "cmclconfd"))
-		call.args = utf8_pack("{s:s,s:s,s:O}", "node", node, "op", request->op, "args",
-				      request->args);
-	else
-		call.args = utf8_pack("{s:s,s:s,s:{s:s,s:O}}", "node", node, "op", daemon, "args",
-				      "op", request->op, "args", request->args);
-	err = ipc_call_path(path, &call, reply);
-	json_decref(call.args);
-	return err;
-}
-
 struct client {
 	const char *run, *self;
 	u64 until_ns;
@@ -89,10 +67,8 @@ static json_t *client_ask(const void *arg, const json_t *question)
 	if (now >= client->until_ns)
 		return json_false();
 	call.timeout_ns = client->until_ns - now;
-	call.args = json_object();
-	err = reports_call(client->run, strcmp(node, client->self) ? node : NULL,
-			   base_json_text(question, "daemon"), &call, &answer);
-	json_decref(call.args);
+	err = ipc_call_node(client->run, strcmp(node, client->self) ? node : NULL,
+			    base_json_text(question, "daemon"), &call, &answer);
 	if (!err)
 		return answer;
 	json_decref(answer);
