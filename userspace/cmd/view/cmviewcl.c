@@ -105,33 +105,26 @@ static json_t *reports_fetch(json_t *status, u64 patience_ns)
 static int without_cmcld(struct view *view, json_t **status)
 {
 	bool json = view->format == CMD_FORMAT_JSON;
-	json_t *theirs = NULL;
+	json_auto_t *own = NULL;
 
 	if (access(cmd_path(CMD_ETC, "cmclconfig"), R_OK) && errno == EACCES)
 		return explain_to_user();
-	*status = view_from_configuration(true);
-	if (!*status)
+	own = view_from_configuration(true);
+	if (!own)
 		return CMD_FAILED;
 	if ((!json || view->filter.verbose) && !view->seconds)
-		view->reports = reports_fetch(*status, PATIENCE_NS);
-	if (reports_all_halted(view->reports, *status)) {
-		reports_mark_halted(view->reports, *status);
-		fprintf(stderr, "%s: cmcld does not run on this node, nor on any other: start the "
-			"cluster with cmruncl\n", cmd_name);
-		return CMD_OK;
-	}
-	if (!json)
-		theirs = json_incref(reports_member(view->reports, *status));
-	if (theirs) {
-		fprintf(stderr, "%s: cmcld does not run on this node: node %s answers\n", cmd_name,
-			view_text(theirs, "self"));
-		json_decref(*status);
-		*status = theirs;
-		return CMD_OK;
-	}
-	fprintf(stderr, "%s: cmcld does not run on this node, or is starting again: only the "
-		"configuration is shown; start it with cmrunnode, or with cmruncl when no node "
-		"is up\n", cmd_name);
+		view->reports = reports_fetch(own, PATIENCE_NS);
+	*status = reports_cluster(view->reports, own, json);
+	if (*status == own)
+		cmd_error("cmcld does not run on this node, or is starting again: only the "
+			  "configuration is shown; start it with cmrunnode, or with cmruncl when "
+			  "no node is up");
+	else if (reports_is_member(*status))
+		cmd_error("cmcld does not run on this node: node %s answers",
+			  view_text(*status, "self"));
+	else
+		cmd_error("cmcld does not run on this node, nor on any other: start the cluster "
+			  "with cmruncl");
 	return CMD_OK;
 }
 

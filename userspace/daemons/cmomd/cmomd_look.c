@@ -27,11 +27,8 @@ struct look {
 	json_t *reports;
 };
 
-/* The last reports of all members, and the status that they were fetched for. */
-static struct {
-	json_t *reports, *status;
-	u64 ns;
-} kept;
+/* The last reports of all members. */
+static struct reports_cache kept;
 
 /* Of this node's cmcld, or else what the configuration says; NULL: it is in no cluster. */
 static const json_t *own_status(const struct look *look)
@@ -63,24 +60,18 @@ static void look_redact(struct look *look)
 
 static void look_show(struct look *look)
 {
-	struct omd_view view = {
+	json_auto_t *status = reports_cluster(look->reports, own_status(look),
+					      !(look->sources & OMD_CMCLD));
+	const struct omd_view view = {
 		.self = look->omd->options.node,
-		.status = own_status(look),
+		.status = status,
 		.subnets = json_object_get(omd_conf_status(look->omd), "subnets"),
 		.reports = look->reports,
 		.answers = look->answers,
 		.count = look->count,
 	};
-	json_t *halted = NULL;
 
-	if (look->sources & OMD_CMCLD && !reports_is_member(view.status))
-		view.status = reports_member(look->reports, view.status) ?: view.status;
-	if (!reports_is_member(view.status) && reports_all_halted(look->reports, view.status)) {
-		view.status = halted = json_deep_copy(view.status);
-		reports_mark_halted(look->reports, halted);
-	}
 	look->done(look->arg, &view);
-	json_decref(halted);
 }
 
 static void look_end(struct look *look)
@@ -104,13 +95,10 @@ static void on_others(void *arg, struct omd_round *round)
 
 	answers = omd_round_answers(round, &count);
 	reports_take(look, answers, count);
-	if (reports_is_member(own_status(look))) {
-		json_decref(kept.reports);
-		json_decref(kept.status);
-		kept.reports = json_incref(look->reports);
-		kept.status = json_incref((json_t *)own_status(look));
-		kept.ns = base_clock_ns();
-	}
+	if (reports_is_member(own_status(look)))
+		reports_cache_put(&kept, json_incref(look->reports), own_status(look),
+				  base_clock_ns() +
+				  REPORTS_AGE_NS(json_object_size(look->reports)));
 	look_end(look);
 }
 
@@ -119,9 +107,7 @@ static bool kept_take(struct look *look)
 	json_t *answers, *answer;
 	const char *node, *daemon;
 
-	if (!kept.reports ||
-	    base_clock_ns() - kept.ns > REPORTS_AGE_NS(json_object_size(kept.reports)) ||
-	    !reports_same_view(kept.status, own_status(look)))
+	if (!reports_cache_is_fresh(&kept, own_status(look)))
 		return false;
 	json_object_foreach(kept.reports, node, answers)
 		json_object_foreach(answers, daemon, answer)

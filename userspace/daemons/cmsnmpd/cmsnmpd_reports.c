@@ -12,50 +12,40 @@
 #define MEMBER_AGE_NS	(60 * BASE_NS_PER_S)
 #define OUTSIDE_AGE_NS	(10 * BASE_NS_PER_S)
 
-/* @asked: the status that the thread works with, or did last; @reports are valid for @valid */
+/* @busy: a thread is fetching new reports */
 static struct {
 	pthread_mutex_t lock;
 	const char *run;
 	bool busy;
-	u64 asked_ns;
-	json_t *asked, *valid, *reports;
+	struct reports_cache cache;
 } shared = { .lock = PTHREAD_MUTEX_INITIALIZER };
 
 static void fetch(void *arg)
 {
-	json_t *reports = reports_ask(shared.run, shared.asked, PATIENCE_NS);
+	json_auto_t *status = arg;
+	u64 due_ns = base_clock_ns() + (reports_is_member(status) ? MEMBER_AGE_NS : OUTSIDE_AGE_NS);
+	json_t *reports = reports_ask(shared.run, status, PATIENCE_NS);
 
 	pthread_mutex_lock(&shared.lock);
-	json_decref(shared.reports);
-	json_decref(shared.valid);
-	shared.reports = reports;
-	shared.valid = json_incref(shared.asked);
+	reports_cache_put(&shared.cache, reports, status, due_ns);
 	shared.busy = false;
 	pthread_mutex_unlock(&shared.lock);
 }
 
-static void fetch_start(const char *run, json_t *status)
-{
-	json_decref(shared.asked);
-	shared.asked = json_incref(status);
-	shared.asked_ns = base_clock_ns();
-	shared.run = run;
-	shared.busy = !base_pool_start(fetch, NULL);
-}
-
 json_t *snmpd_reports(const char *run, json_t *status)
 {
-	bool member = reports_is_member(status);
 	json_t *reports;
 
 	pthread_mutex_lock(&shared.lock);
-	if (!shared.busy && (!shared.asked || !reports_same_view(shared.asked, status) ||
-			     base_clock_ns() - shared.asked_ns >
-			     (member ? MEMBER_AGE_NS : OUTSIDE_AGE_NS)))
-		fetch_start(run, status);
+	if (!shared.busy && !reports_cache_is_fresh(&shared.cache, status)) {
+		shared.run = run;
+		shared.busy = !base_pool_start(fetch, json_incref(status));
+		if (!shared.busy)
+			json_decref(status);
+	}
 	/* A node that has just been halted goes by the last reports until it has new ones. */
-	reports = !member || reports_same_view(shared.valid, status) ?
-		  json_incref(shared.reports) : NULL;
+	reports = !reports_is_member(status) || reports_same_view(shared.cache.status, status) ?
+		  json_incref(shared.cache.reports) : NULL;
 	pthread_mutex_unlock(&shared.lock);
 	return reports;
 }

@@ -144,7 +144,8 @@ static void mark(json_t *list, const char *state)
 	}
 }
 
-void reports_mark_halted(const json_t *reports, json_t *status)
+/* Packages stay unknown unless every node has reported that it has no detached package. */
+static void mark_halted(const json_t *reports, json_t *status)
 {
 	json_t *package, *packages = json_object_get(status, "packages");
 	size_t at;
@@ -158,4 +159,30 @@ void reports_mark_halted(const json_t *reports, json_t *status)
 		mark(json_object_get(package, "services"), NULL);
 		mark(json_object_get(package, "addresses"), NULL);
 	}
+}
+
+json_t *reports_cluster(const json_t *reports, const json_t *own, bool own_only)
+{
+	json_t *status = own_only ? NULL : reports_member(reports, own);
+
+	if (reports_is_member(own) || (!status && !reports_all_halted(reports, own)))
+		return json_incref((json_t *)own);
+	if (status)
+		return json_incref(status);
+	status = json_deep_copy(own);
+	mark_halted(reports, status);
+	return status;
+}
+
+void reports_cache_put(struct reports_cache *cache, json_t *reports, const json_t *status,
+		       u64 due_ns)
+{
+	json_decref(cache->reports);
+	json_decref(cache->status);
+	*cache = (struct reports_cache){ reports, json_incref((json_t *)status), due_ns };
+}
+
+bool reports_cache_is_fresh(const struct reports_cache *cache, const json_t *status)
+{
+	return base_clock_ns() < cache->due_ns && reports_same_view(cache->status, status);
 }

@@ -62,9 +62,25 @@ json_t *reports_versions(const json_t *reports, const json_t *status, const json
 bool reports_all_halted(const json_t *reports, const json_t *status);
 
 /**
- * reports_mark_halted - change a status made from the configuration to that of a halted cluster
- * Packages stay unknown unless every node has reported that it has no detached package.
+ * reports_cluster - the status to show for the cluster
+ * @own: of this node's cmcld, or else made from the configuration
+ * @own_only: never take the status of another node
+ * Return: a new reference to @own if this node is a member; else to the status of a member; else,
+ * if no cmcld runs anywhere, to a copy of @own that shows a halted cluster; else to @own.
  */
-void reports_mark_halted(const json_t *reports, json_t *status);
+json_t *reports_cluster(const json_t *reports, const json_t *own, bool own_only);
+
+/* @reports were fetched for @status, and new ones are due at @due_ns. All zeroes is empty. */
+struct reports_cache {
+	json_t *reports, *status;
+	u64 due_ns;
+};
+
+/* @reports are taken over. With NULL for both, the cache is freed. */
+void reports_cache_put(struct reports_cache *cache, json_t *reports, const json_t *status,
+		       u64 due_ns);
+
+/* Are the cached reports young enough, and for the members and configuration of @status? */
+bool reports_cache_is_fresh(const struct reports_cache *cache, const json_t *status);
 
 #endif

@@ -95,7 +95,7 @@ static bool has_no_member(struct clconfd_sender *sender)
 	if (2 * json_array_size(nodes) <= json_array_size(all))
 		return false;
 	replace(&sender->nodes, json_incref(nodes));
-	replace(&sender->reports, json_incref(reports));
+	reports_cache_put(&sender->cache, json_incref(reports), sender->status, 0);
 	return true;
 }
 
@@ -120,7 +120,7 @@ static bool look(struct clconfd_sender *sender, u64 *pause_ns)
 			status = status_without_cmcld(sender);
 	}
 	if (!reports_same_view(status, sender->status))
-		sender->elect_ns = sender->reports_ns = 0;
+		sender->elect_ns = 0;
 	redact_replace(NULL, &status);
 	replace(&sender->status, status);
 	if (reports_is_member(status)) {
@@ -205,19 +205,20 @@ static void find_news(struct clconfd_sender *sender)
 	json_t *news;
 
 	for (;;) {
-		if (!fresh && base_clock_ns() >= sender->reports_ns) {
-			replace(&sender->reports, clconfd_sender_reports(sender));
-			sender->reports_ns = base_clock_ns() +
-					     REPORTS_NS(json_array_size(sender->nodes));
+		if (!fresh && !reports_cache_is_fresh(&sender->cache, sender->status)) {
+			json_t *reports = clconfd_sender_reports(sender);
+
+			reports_cache_put(&sender->cache, reports, sender->status, base_clock_ns() +
+					  REPORTS_NS(json_array_size(sender->nodes)));
 			fresh = true;
 		}
-		seen = (struct alert_look){ sender->status, sender->reports, time(NULL),
+		seen = (struct alert_look){ sender->status, sender->cache.reports, time(NULL),
 					    incidents };
 		news = alert_news(&sender->watch, sender->book, &seen);
 		if (!news || fresh)
 			break;
 		json_decref(news);
-		sender->reports_ns = 0;
+		sender->cache.due_ns = 0;
 	}
 	if (news)
 		compose(sender, news, &seen);

@@ -7,6 +7,7 @@
 #include "cmclconfd_peer.h"
 
 #include <alert/alert.h>
+#include <status/reports.h>
 #include <semaphore.h>
 
 struct clconfd_flight;
@@ -16,7 +17,7 @@ struct clconfd_flight;
  * @settings, @peers: of the configuration with @stamp; by name, as clconfd_call_read() takes them
  * @status: of this node's cmcld, which last answered at @cmcld_ns; else of the configuration
  * @nodes: the names of those that take part: the members, or without any, all that answer
- * @reports: for problem_list(); new ones are due at @reports_ns
+ * @cache: the reports for problem_list()
  * @record: the list of incidents at @record_stamp, or NULL
  * @leader: the sender that this node knows of; it is asked again at @elect_ns
  * @ready: by the last look, this node may be the sender
@@ -26,10 +27,11 @@ struct clconfd_flight;
  */
 struct clconfd_sender {
 	const struct clconfd *daemon;
-	u64 stamp, record_stamp, cmcld_ns, reports_ns, elect_ns, again_ns;
-	json_t *settings, *peers, *status, *nodes, *reports, *record, *book, *shared, *missed;
+	u64 stamp, record_stamp, cmcld_ns, elect_ns, again_ns;
+	json_t *settings, *peers, *status, *nodes, *record, *book, *shared, *missed;
 	char leader[CONF_NAME_MAX + 1];
 	bool ready;
+	struct reports_cache cache;
 	struct alert_watch watch;
 	struct clconfd_flight *flights;
 	sem_t wake;

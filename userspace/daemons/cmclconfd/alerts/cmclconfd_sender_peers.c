@@ -127,7 +127,7 @@ static void take_over(struct clconfd_sender *sender)
 			newest = book;
 	}
 	sender->book = newest ? json_incref(newest) : alert_book_new(id);
-	sender->reports_ns = 0;
+	sender->cache.due_ns = 0;
 	base_log(BASE_LOG_INFO, "This node sends the cluster's alerts now");
 }
 
