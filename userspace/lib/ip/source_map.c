@@ -25,17 +25,6 @@ static const struct conf_address untouched[] = {
 	{ .family = 6, .prefix_len = 8, .byte = { 0xff } },
 };
 
-static int element_call(const struct source_map *map, int command, const struct source_key *key,
-			struct source_value *value)
-{
-	union bpf_attr attr = base_bpf_no_attr;
-
-	attr.map_fd = (u32)map->fd;
-	attr.key = (uintptr_t)key;
-	attr.value = (uintptr_t)value;
-	return base_bpf(command, &attr);
-}
-
 static struct source_key key_of(const struct conf_address *network)
 {
 	struct source_key key = { network->prefix_len + MAPPED_BITS, { [10] = 0xff, 0xff } };
@@ -75,7 +64,7 @@ static int entry_put(struct update *update, const struct conf_address *network, 
 		update->key = longer;
 	}
 	update->key[update->count++] = key;
-	return element_call(update->map, BPF_MAP_UPDATE_ELEM, &key, &value);
+	return base_bpf_element(update->map->fd, BPF_MAP_UPDATE_ELEM, &key, &value);
 }
 
 /* Return: the interface of all next hops, or 0 if they differ. */
@@ -165,9 +154,9 @@ static void stale_entries_remove(const struct source_map *map)
 	struct source_value value;
 
 	for (size_t i = 0; i < map->count; i++)
-		if (!element_call(map, BPF_MAP_LOOKUP_ELEM, &map->key[i], &value) &&
+		if (!base_bpf_element(map->fd, BPF_MAP_LOOKUP_ELEM, &map->key[i], &value) &&
 		    value.round != map->round)
-			element_call(map, BPF_MAP_DELETE_ELEM, &map->key[i], NULL);
+			base_bpf_element(map->fd, BPF_MAP_DELETE_ELEM, &map->key[i], NULL);
 }
 
 /* After a failure the entries of both rounds stay, and the next update sorts them out. */

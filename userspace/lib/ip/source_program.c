@@ -13,10 +13,10 @@
 #endif
 
 #define NAME		"tocsin_source"
-#define PROGRAM_MAX	128
-#define JUMPS_MAX	16
 /* The kernel's limit for one hook of a cgroup. */
 #define ATTACHED_MAX	64
+/* The result of the program that lets the system call go on. It has no other. */
+#define PROCEED		1
 
 #define CONTEXT		BPF_REG_6
 #define SOCKET		BPF_REG_7
@@ -41,109 +41,53 @@ static const struct hook {
 	{ BPF_CGROUP_UDP6_SENDMSG, 4, false },
 };
 
-/* @jump: the jumps that wait for the next call of jumps_land() */
-struct program {
-	const struct hook *hook;
-	struct bpf_insn insn[PROGRAM_MAX];
-	int count, jump[JUMPS_MAX], jump_count;
-};
-
 /* ---- instructions ---- */
 
-static void emit(struct program *p, u8 code, u8 to, u8 from, int offset, u32 value)
-{
-	core_assert(p->count < PROGRAM_MAX);
-	p->insn[p->count++] = (struct bpf_insn){ code, to, from, (short)offset, (int)value };
-}
-
-static void emit_load(struct program *p, u8 to, u8 base, int offset)
-{
-	emit(p, BPF_LDX | BPF_MEM | BPF_W, to, base, offset, 0);
-}
-
 /* Through a register, because the context accepts no constant. */
-static void emit_store(struct program *p, u8 base, int offset, const void *data, size_t size)
+static void emit_store(struct base_bpf_program *p, u8 base, int offset, const void *data,
+		       size_t size)
 {
-	for (size_t at = 0; at < size; at += sizeof(u32)) {
-		u32 word;
+	for (size_t at = 0; at < size; at += sizeof(int)) {
+		int word;
 
 		memcpy(&word, (const char *)data + at, sizeof(word));
-		emit(p, BPF_ALU | BPF_MOV | BPF_K, BPF_REG_1, 0, 0, word);
-		emit(p, BPF_STX | BPF_MEM | BPF_W, base, BPF_REG_1, offset + (int)at, 0);
+		base_bpf_emit(p, BPF_ALU | BPF_MOV | BPF_K, BPF_REG_1, 0, 0, word);
+		base_bpf_emit(p, BPF_STX | BPF_MEM | BPF_W, base, BPF_REG_1, offset + (int)at, 0);
 	}
 }
 
-static void emit_pointer(struct program *p, u8 to, u8 base, int offset)
+/* Compares R0, as base_bpf_jump_if() does. */
+static void emit_exit_unless(struct base_bpf_program *p, u8 test, int value)
 {
-	emit(p, BPF_ALU64 | BPF_MOV | BPF_X, to, base, 0, 0);
-	if (offset)
-		emit(p, BPF_ALU64 | BPF_ADD | BPF_K, to, 0, 0, (u32)offset);
-}
-
-static void emit_wide(struct program *p, u8 to, u8 kind, u64 value)
-{
-	emit(p, BPF_LD | BPF_IMM | BPF_DW, to, kind, 0, (u32)value);
-	emit(p, 0, 0, 0, 0, (u32)(value >> 32));
-}
-
-static void emit_call(struct program *p, enum bpf_func_id helper)
-{
-	emit(p, BPF_JMP | BPF_CALL, 0, 0, 0, helper);
-}
-
-/* The system call always goes on. */
-static void emit_exit(struct program *p)
-{
-	emit(p, BPF_ALU64 | BPF_MOV | BPF_K, BPF_REG_0, 0, 0, 1);
-	emit(p, BPF_JMP | BPF_EXIT, 0, 0, 0, 0);
-}
-
-/* Compares R0 with @value, or for BPF_X with R1. */
-static void emit_jump_if(struct program *p, u8 code, u32 value)
-{
-	core_assert(p->jump_count < JUMPS_MAX);
-	p->jump[p->jump_count++] = p->count;
-	emit(p, code, BPF_REG_0, BPF_SRC(code) == BPF_X ? BPF_REG_1 : 0, 0, value);
-}
-
-static void jumps_land(struct program *p)
-{
-	for (int i = 0; i < p->jump_count; i++)
-		p->insn[p->jump[i]].off = (short)(p->count - p->jump[i] - 1);
-	p->jump_count = 0;
-}
-
-static void emit_exit_unless(struct program *p, u8 code, u32 value)
-{
-	emit_jump_if(p, code, value);
-	emit_exit(p);
-	jumps_land(p);
+	base_bpf_jump_if(p, BPF_REG_0, test, value);
+	base_bpf_exit(p, PROCEED);
+	base_bpf_land(p);
 }
 
 /* ---- the program ---- */
 
 /* A container in the cgroup has a network namespace of its own, without the address. */
-static void emit_namespace_check(struct program *p, u64 cookie)
+static void emit_namespace_check(struct base_bpf_program *p, u64 cookie)
 {
-	emit_pointer(p, BPF_REG_1, CONTEXT, 0);
-	emit_call(p, BPF_FUNC_get_netns_cookie);
-	emit_wide(p, BPF_REG_1, 0, cookie);
-	emit_exit_unless(p, BPF_JMP | BPF_JEQ | BPF_X, 0);
+	base_bpf_sum(p, BPF_REG_1, CONTEXT, 0);
+	base_bpf_call(p, BPF_FUNC_get_netns_cookie);
+	base_bpf_set_wide(p, BPF_REG_1, 0, cookie);
+	emit_exit_unless(p, BPF_JEQ | BPF_X, 0);
 }
 
 /* The application may have chosen a source, by bind() or by IP_PKTINFO. */
-static void emit_chosen_check(struct program *p)
+static void emit_chosen_check(struct base_bpf_program *p, const struct hook *hook)
 {
-	bool four = p->hook->words == 1;
+	bool four = hook->words == 1;
 	int in_socket = four ? IN_SOCKET(src_ip4) : IN_SOCKET(src_ip6);
 	int in_context = four ? IN_CONTEXT(msg_src_ip4) : IN_CONTEXT(msg_src_ip6);
 
-	for (int i = 0; i < p->hook->words; i++) {
-		if (p->hook->connects)
-			emit_load(p, BPF_REG_0, SOCKET, in_socket + 4 * i);
+	for (int i = 0; i < hook->words; i++) {
+		if (hook->connects)
+			base_bpf_read(p, BPF_W, BPF_REG_0, SOCKET, in_socket + 4 * i);
 		else
-			emit_load(p, BPF_REG_0, CONTEXT, in_context + 4 * i);
-		emit_exit_unless(p, BPF_JMP | BPF_JEQ | BPF_K, 0);
+			base_bpf_read(p, BPF_W, BPF_REG_0, CONTEXT, in_context + 4 * i);
+		emit_exit_unless(p, BPF_JEQ, 0);
 	}
 }
 
@@ -151,64 +95,65 @@ static void emit_chosen_check(struct program *p)
  * A script's cluster commands speak for the node. So does mount.nfs, whose server would otherwise
  * see another address than the one that the kernel uses afterwards.
  */
-static void emit_node_traffic_check(struct program *p)
+static void emit_node_traffic_check(struct base_bpf_program *p)
 {
 	static const char prefix[8] = "mount.";
 	u64 name;
 
-	emit_load(p, BPF_REG_0, CONTEXT, IN_CONTEXT(user_port));
-	emit_exit_unless(p, BPF_JMP | BPF_JNE | BPF_K, htons(CONF_CLCONFD_PORT));
-	emit_pointer(p, BPF_REG_1, FRAME, STACK);
-	emit(p, BPF_ALU64 | BPF_MOV | BPF_K, BPF_REG_2, 0, 0, sizeof(prefix));
-	emit_call(p, BPF_FUNC_get_current_comm);
-	emit(p, BPF_ST | BPF_MEM | BPF_H, FRAME, 0, STACK + (int)strlen(prefix), 0);
-	emit(p, BPF_LDX | BPF_MEM | BPF_DW, BPF_REG_0, FRAME, STACK, 0);
+	base_bpf_read(p, BPF_W, BPF_REG_0, CONTEXT, IN_CONTEXT(user_port));
+	emit_exit_unless(p, BPF_JNE, htons(CONF_CLCONFD_PORT));
+	base_bpf_sum(p, BPF_REG_1, FRAME, STACK);
+	base_bpf_set(p, BPF_REG_2, sizeof(prefix));
+	base_bpf_call(p, BPF_FUNC_get_current_comm);
+	base_bpf_emit(p, BPF_ST | BPF_MEM | BPF_H, FRAME, 0, STACK + (int)strlen(prefix), 0);
+	base_bpf_read(p, BPF_DW, BPF_REG_0, FRAME, STACK);
 	memcpy(&name, prefix, sizeof(name));
-	emit_wide(p, BPF_REG_1, 0, name);
-	emit_exit_unless(p, BPF_JMP | BPF_JNE | BPF_X, 0);
+	base_bpf_set_wide(p, BPF_REG_1, 0, name);
+	emit_exit_unless(p, BPF_JNE | BPF_X, 0);
 }
 
 /* Points VALUE to the destination's entry. A socket that is bound to another device is left. */
-static void emit_lookup(struct program *p, int map_fd)
+static void emit_lookup(struct base_bpf_program *p, const struct hook *hook, int map_fd)
 {
 	const struct source_key mapped = { 128, { [10] = 0xff, 0xff } };
-	int from = p->hook->words == 1 ? IN_CONTEXT(user_ip4) : IN_CONTEXT(user_ip6);
-	int to = STACK + (int)sizeof(mapped) - 4 * p->hook->words;
+	int from = hook->words == 1 ? IN_CONTEXT(user_ip4) : IN_CONTEXT(user_ip6);
+	int to = STACK + (int)sizeof(mapped) - 4 * hook->words;
 
 	emit_store(p, FRAME, STACK, &mapped, sizeof(mapped));
-	for (int i = 0; i < p->hook->words; i++) {
-		emit_load(p, BPF_REG_0, CONTEXT, from + 4 * i);
-		emit(p, BPF_STX | BPF_MEM | BPF_W, FRAME, BPF_REG_0, to + 4 * i, 0);
+	for (int i = 0; i < hook->words; i++) {
+		base_bpf_read(p, BPF_W, BPF_REG_0, CONTEXT, from + 4 * i);
+		base_bpf_emit(p, BPF_STX | BPF_MEM | BPF_W, FRAME, BPF_REG_0, to + 4 * i, 0);
 	}
-	emit_wide(p, BPF_REG_1, BPF_PSEUDO_MAP_FD, (u64)map_fd);
-	emit_pointer(p, BPF_REG_2, FRAME, STACK);
-	emit_call(p, BPF_FUNC_map_lookup_elem);
-	emit_exit_unless(p, BPF_JMP | BPF_JNE | BPF_K, 0);
-	emit_pointer(p, VALUE, BPF_REG_0, 0);
-	emit_load(p, BPF_REG_0, SOCKET, IN_SOCKET(bound_dev_if));
-	emit_jump_if(p, BPF_JMP | BPF_JEQ | BPF_K, 0);
-	emit_load(p, BPF_REG_1, VALUE, IN_VALUE(link));
-	emit_exit_unless(p, BPF_JMP | BPF_JEQ | BPF_X, 0);
+	base_bpf_set_wide(p, BPF_REG_1, BPF_PSEUDO_MAP_FD, (u64)map_fd);
+	base_bpf_sum(p, BPF_REG_2, FRAME, STACK);
+	base_bpf_call(p, BPF_FUNC_map_lookup_elem);
+	emit_exit_unless(p, BPF_JNE, 0);
+	base_bpf_sum(p, VALUE, BPF_REG_0, 0);
+	base_bpf_read(p, BPF_W, BPF_REG_0, SOCKET, IN_SOCKET(bound_dev_if));
+	base_bpf_jump_if(p, BPF_REG_0, BPF_JEQ, 0);
+	base_bpf_read(p, BPF_W, BPF_REG_1, VALUE, IN_VALUE(link));
+	emit_exit_unless(p, BPF_JEQ | BPF_X, 0);
 }
 
 /* The port stays open for the kernel's choice. The bind fails for a socket that has a port. */
-static void emit_bind(struct program *p, const struct conf_address *address)
+static void emit_bind(struct base_bpf_program *p, const struct hook *hook,
+		      const struct conf_address *address)
 {
 	struct sockaddr_in four = { .sin_family = AF_INET };
 	struct sockaddr_in6 six = { .sin6_family = AF_INET6,
 				    .sin6_addr.s6_addr = { [10] = 0xff, 0xff } };
-	size_t size = p->hook->words == 1 ? sizeof(four) : sizeof(six);
+	size_t size = hook->words == 1 ? sizeof(four) : sizeof(six);
 
 	memcpy(&four.sin_addr, address->byte, 4);
 	if (address->family == 4)
 		memcpy(&six.sin6_addr.s6_addr[12], address->byte, 4);
 	else
 		memcpy(&six.sin6_addr, address->byte, 16);
-	emit_store(p, FRAME, STACK, p->hook->words == 1 ? (void *)&four : (void *)&six, size);
-	emit_pointer(p, BPF_REG_1, CONTEXT, 0);
-	emit_pointer(p, BPF_REG_2, FRAME, STACK);
-	emit(p, BPF_ALU64 | BPF_MOV | BPF_K, BPF_REG_3, 0, 0, (u32)size);
-	emit_call(p, BPF_FUNC_bind);
+	emit_store(p, FRAME, STACK, hook->words == 1 ? (void *)&four : (void *)&six, size);
+	base_bpf_sum(p, BPF_REG_1, CONTEXT, 0);
+	base_bpf_sum(p, BPF_REG_2, FRAME, STACK);
+	base_bpf_set(p, BPF_REG_3, (int)size);
+	base_bpf_call(p, BPF_FUNC_bind);
 }
 
 /* An IPv6 socket also connects to IPv4 addresses. */
@@ -217,47 +162,41 @@ static bool hook_serves(const struct hook *hook, u8 family)
 	return hook->words == 1 ? family == 4 : family == 6 || hook->connects;
 }
 
-static void emit_choice(struct program *p, const struct source_choice *choice)
+static void emit_choice(struct base_bpf_program *p, const struct hook *hook,
+			const struct source_choice *choice)
 {
 	const struct conf_address *address = &choice->address;
 
-	emit_load(p, BPF_REG_0, VALUE, IN_VALUE(family));
-	emit_jump_if(p, BPF_JMP | BPF_JNE | BPF_K, address->family);
-	emit_load(p, BPF_REG_0, VALUE, IN_VALUE(link));
-	emit_jump_if(p, BPF_JMP | BPF_JNE | BPF_K, choice->link);
-	if (p->hook->connects)
-		emit_bind(p, address);
+	base_bpf_read(p, BPF_W, BPF_REG_0, VALUE, IN_VALUE(family));
+	base_bpf_jump_if(p, BPF_REG_0, BPF_JNE, address->family);
+	base_bpf_read(p, BPF_W, BPF_REG_0, VALUE, IN_VALUE(link));
+	base_bpf_jump_if(p, BPF_REG_0, BPF_JNE, (int)choice->link);
+	if (hook->connects)
+		emit_bind(p, hook, address);
 	else if (address->family == 4)
 		emit_store(p, CONTEXT, IN_CONTEXT(msg_src_ip4), address->byte, 4);
 	else
 		emit_store(p, CONTEXT, IN_CONTEXT(msg_src_ip6), address->byte, 16);
-	jumps_land(p);
+	base_bpf_land(p);
 }
 
 static int program_load(const struct hook *hook, int map_fd, u64 cookie,
 			const struct source_choice choice[SOURCE_FAMILIES])
 {
-	union bpf_attr attr = base_bpf_no_attr;
-	struct program p = { .hook = hook };
+	struct base_bpf_program p = { 0 };
 
-	emit_pointer(&p, CONTEXT, BPF_REG_1, 0);
-	emit(&p, BPF_LDX | BPF_MEM | BPF_DW, SOCKET, CONTEXT, IN_CONTEXT(sk), 0);
+	base_bpf_sum(&p, CONTEXT, BPF_REG_1, 0);
+	base_bpf_read(&p, BPF_DW, SOCKET, CONTEXT, IN_CONTEXT(sk));
 	emit_namespace_check(&p, cookie);
-	emit_chosen_check(&p);
+	emit_chosen_check(&p, hook);
 	if (hook->connects)
 		emit_node_traffic_check(&p);
-	emit_lookup(&p, map_fd);
+	emit_lookup(&p, hook, map_fd);
 	for (int i = 0; i < SOURCE_FAMILIES; i++)
 		if (choice[i].link && hook_serves(hook, choice[i].address.family))
-			emit_choice(&p, &choice[i]);
-	emit_exit(&p);
-	attr.prog_type = BPF_PROG_TYPE_CGROUP_SOCK_ADDR;
-	attr.expected_attach_type = hook->type;
-	attr.insn_cnt = (u32)p.count;
-	attr.insns = (uintptr_t)p.insn;
-	attr.license = (uintptr_t)"GPL";
-	base_str_copy(attr.prog_name, sizeof(attr.prog_name), NAME);
-	return base_bpf(BPF_PROG_LOAD, &attr);
+			emit_choice(&p, hook, &choice[i]);
+	base_bpf_exit(&p, PROCEED);
+	return base_bpf_load(&p, BPF_PROG_TYPE_CGROUP_SOCK_ADDR, hook->type, NAME);
 }
 
 /* ---- loading and attaching ---- */

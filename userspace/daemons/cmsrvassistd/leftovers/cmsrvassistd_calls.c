@@ -15,8 +15,6 @@
 #include <base/base_bpf.h>
 
 #define CALLS_MAX	4096
-#define PROGRAM_MAX	600
-#define GUARDS_MAX	4
 /* These have room for the address: struct ifreq or in6_ifreq; RTM_NEWADDR with a label. */
 #define IOCTL_BYTES	24
 #define NETLINK_BYTES	64
@@ -53,95 +51,64 @@ static const struct rule {
 	{ SYS_sendmsg, 1, NETLINK_IN_MSGHDR },
 };
 
-/* @guard: the jumps to the end of the present rule */
-struct program {
-	struct bpf_insn insn[PROGRAM_MAX];
-	int count, guard[GUARDS_MAX], guard_count, map_fd;
-};
-
-static void emit(struct program *p, u8 code, u8 to, u8 from, int offset, int value)
-{
-	core_assert(p->count < PROGRAM_MAX);
-	p->insn[p->count++] = (struct bpf_insn){ code, to, from, (short)offset, value };
-}
-
-static void emit_set(struct program *p, u8 to, int value)
-{
-	emit(p, BPF_ALU64 | BPF_MOV | BPF_K, to, 0, 0, value);
-}
-
-static void emit_sum(struct program *p, u8 to, u8 from, int value)
-{
-	emit(p, BPF_ALU64 | BPF_MOV | BPF_X, to, from, 0, 0);
-	emit(p, BPF_ALU64 | BPF_ADD | BPF_K, to, 0, 0, value);
-}
-
-static void emit_skip_if(struct program *p, u8 reg, u8 comparison, int value)
-{
-	core_assert(p->guard_count < GUARDS_MAX);
-	p->guard[p->guard_count++] = p->count;
-	emit(p, BPF_JMP | comparison | BPF_K, reg, 0, 0, value);
-}
-
 /* Copy from POINTER to the stack. Memory that cannot be read gives zeros. */
-static void emit_copy(struct program *p, int helper, int to, int size)
+static void emit_copy(struct base_bpf_program *p, int helper, int to, int size)
 {
-	emit_sum(p, BPF_REG_1, FRAME, to);
-	emit_set(p, BPF_REG_2, size);
-	emit(p, BPF_JMP | BPF_CALL, 0, 0, 0, helper);
+	base_bpf_sum(p, BPF_REG_1, FRAME, to);
+	base_bpf_set(p, BPF_REG_2, size);
+	base_bpf_call(p, helper);
 }
 
 /* POINTER = *(@base + @offset) */
-static void emit_follow(struct program *p, int helper, u8 base, int offset)
+static void emit_follow(struct base_bpf_program *p, int helper, u8 base, int offset)
 {
-	emit_sum(p, POINTER, base, offset);
+	base_bpf_sum(p, POINTER, base, offset);
 	emit_copy(p, helper, WORD, 8);
-	emit(p, BPF_LDX | BPF_MEM | BPF_DW, POINTER, FRAME, WORD, 0);
+	base_bpf_read(p, BPF_DW, POINTER, FRAME, WORD);
 }
 
-static void emit_argument(struct program *p, int argument)
+static void emit_argument(struct base_bpf_program *p, int argument)
 {
 	emit_follow(p, BPF_FUNC_probe_read_kernel, REGISTERS, 8 * argument_word[argument]);
 }
 
 /* Call a helper of the map, with CALL as the key. */
-static void emit_map(struct program *p, int helper)
+static void emit_map(struct base_bpf_program *p, int map_fd, int helper)
 {
-	emit(p, BPF_LD | BPF_IMM | BPF_DW, BPF_REG_1, BPF_PSEUDO_MAP_FD, 0, p->map_fd);
-	emit(p, 0, 0, 0, 0, 0);
-	emit_sum(p, BPF_REG_2, FRAME, CALL);
-	emit(p, BPF_JMP | BPF_CALL, 0, 0, 0, helper);
+	base_bpf_set_wide(p, BPF_REG_1, BPF_PSEUDO_MAP_FD, (u64)map_fd);
+	base_bpf_sum(p, BPF_REG_2, FRAME, CALL);
+	base_bpf_call(p, helper);
 }
 
-static void emit_cgroup_check(struct program *p)
+static void emit_cgroup_check(struct base_bpf_program *p, int map_fd)
 {
-	emit(p, BPF_JMP | BPF_CALL, 0, 0, 0, BPF_FUNC_get_current_cgroup_id);
-	emit(p, BPF_STX | BPF_MEM | BPF_DW, FRAME, BPF_REG_0, CALL, 0);
+	base_bpf_call(p, BPF_FUNC_get_current_cgroup_id);
+	base_bpf_emit(p, BPF_STX | BPF_MEM | BPF_DW, FRAME, BPF_REG_0, CALL, 0);
 	for (int at = ARGUMENT; at < 0; at += 8)
-		emit(p, BPF_ST | BPF_MEM | BPF_DW, FRAME, 0, at, 0);
-	emit_map(p, BPF_FUNC_map_lookup_elem);
-	emit_skip_if(p, BPF_REG_0, BPF_JEQ, 0);
+		base_bpf_emit(p, BPF_ST | BPF_MEM | BPF_DW, FRAME, 0, at, 0);
+	emit_map(p, map_fd, BPF_FUNC_map_lookup_elem);
+	base_bpf_jump_if(p, BPF_REG_0, BPF_JEQ, 0);
 }
 
-static void emit_netlink(struct program *p, bool in_msghdr)
+static void emit_netlink(struct base_bpf_program *p, bool in_msghdr)
 {
 	if (in_msghdr) {
 		emit_follow(p, BPF_FUNC_probe_read_user, POINTER, offsetof(struct msghdr, msg_iov));
 		emit_follow(p, BPF_FUNC_probe_read_user, POINTER, offsetof(struct iovec, iov_base));
 	}
 	emit_copy(p, BPF_FUNC_probe_read_user, ARGUMENT, NETLINK_BYTES);
-	emit(p, BPF_LDX | BPF_MEM | BPF_H, BPF_REG_0, FRAME,
-	     ARGUMENT + (int)offsetof(struct nlmsghdr, nlmsg_type), 0);
-	emit_skip_if(p, BPF_REG_0, BPF_JNE, RTM_NEWADDR);
+	base_bpf_read(p, BPF_H, BPF_REG_0, FRAME,
+		      ARGUMENT + (int)offsetof(struct nlmsghdr, nlmsg_type));
+	base_bpf_jump_if(p, BPF_REG_0, BPF_JNE, RTM_NEWADDR);
 }
 
-static void emit_rule(struct program *p, const struct rule *rule)
+static void emit_rule(struct base_bpf_program *p, int map_fd, const struct rule *rule)
 {
-	emit_skip_if(p, NUMBER, BPF_JNE, rule->number);
-	emit_cgroup_check(p);
+	base_bpf_jump_if(p, NUMBER, BPF_JNE, rule->number);
+	emit_cgroup_check(p, map_fd);
 	if (rule->form == IOCTL) {
 		emit_argument(p, 1);
-		emit_skip_if(p, POINTER, BPF_JNE, SIOCSIFADDR);
+		base_bpf_jump_if(p, POINTER, BPF_JNE, SIOCSIFADDR);
 	}
 	emit_argument(p, rule->argument);
 	if (rule->form == TEXT)
@@ -150,35 +117,24 @@ static void emit_rule(struct program *p, const struct rule *rule)
 		emit_copy(p, BPF_FUNC_probe_read_user, ARGUMENT, IOCTL_BYTES);
 	else
 		emit_netlink(p, rule->form == NETLINK_IN_MSGHDR);
-	emit_sum(p, BPF_REG_3, FRAME, CALL);	/* the value, which nobody reads */
-	emit_set(p, BPF_REG_4, BPF_NOEXIST);
-	emit_map(p, BPF_FUNC_map_update_elem);
-	while (p->guard_count) {
-		int at = p->guard[--p->guard_count];
-
-		p->insn[at].off = (short)(p->count - at - 1);
-	}
+	base_bpf_sum(p, BPF_REG_3, FRAME, CALL);	/* the value, which nobody reads */
+	base_bpf_set(p, BPF_REG_4, BPF_NOEXIST);
+	emit_map(p, map_fd, BPF_FUNC_map_update_elem);
+	base_bpf_land(p);
 }
 
 static int program_load(int map_fd)
 {
-	struct program p = { .map_fd = map_fd };
-	union bpf_attr attr = base_bpf_no_attr;
+	struct base_bpf_program p = { 0 };
 
 	if (argument_word[0] < 0)
 		return -EOPNOTSUPP;
-	emit(&p, BPF_LDX | BPF_MEM | BPF_DW, REGISTERS, BPF_REG_1, 0, 0);
-	emit(&p, BPF_LDX | BPF_MEM | BPF_DW, NUMBER, BPF_REG_1, 8, 0);
+	base_bpf_read(&p, BPF_DW, REGISTERS, BPF_REG_1, 0);
+	base_bpf_read(&p, BPF_DW, NUMBER, BPF_REG_1, 8);
 	for (size_t i = 0; i < sizeof(rules) / sizeof(rules[0]); i++)
-		emit_rule(&p, &rules[i]);
-	emit_set(&p, BPF_REG_0, 0);
-	emit(&p, BPF_JMP | BPF_EXIT, 0, 0, 0, 0);
-	attr.prog_type = BPF_PROG_TYPE_RAW_TRACEPOINT;
-	attr.insn_cnt = (u32)p.count;
-	attr.insns = (uintptr_t)p.insn;
-	attr.license = (uintptr_t)"GPL";
-	base_str_copy(attr.prog_name, sizeof(attr.prog_name), "tocsin_scripts");
-	return base_bpf(BPF_PROG_LOAD, &attr);
+		emit_rule(&p, map_fd, &rules[i]);
+	base_bpf_exit(&p, 0);
+	return base_bpf_load(&p, BPF_PROG_TYPE_RAW_TRACEPOINT, 0, "tocsin_scripts");
 }
 
 static int program_attach(int map_fd)
@@ -219,34 +175,22 @@ void assistd_calls_close(const struct assistd_calls *calls)
 	close(calls->map_fd);
 }
 
-/* @other: the value, or the next key */
-static int map_ask(const struct assistd_calls *calls, int command, const struct assistd_call *key,
-		   void *other)
-{
-	union bpf_attr attr = base_bpf_no_attr;
-
-	attr.map_fd = (u32)calls->map_fd;
-	attr.key = (uintptr_t)key;
-	attr.value = (uintptr_t)other;
-	return base_bpf(command, &attr);
-}
-
 int assistd_calls_add(const struct assistd_calls *calls, const struct assistd_call *call)
 {
-	return map_ask(calls, BPF_MAP_UPDATE_ELEM, call, &(u8){ 0 });
+	return base_bpf_element(calls->map_fd, BPF_MAP_UPDATE_ELEM, call, &(u8){ 0 });
 }
 
 void assistd_calls_remove(const struct assistd_calls *calls, const struct assistd_call *call)
 {
-	map_ask(calls, BPF_MAP_DELETE_ELEM, call, NULL);
+	base_bpf_element(calls->map_fd, BPF_MAP_DELETE_ELEM, call, NULL);
 }
 
 bool assistd_calls_have(const struct assistd_calls *calls, const struct assistd_call *call)
 {
-	return !map_ask(calls, BPF_MAP_LOOKUP_ELEM, call, &(u8){ 0 });
+	return !base_bpf_element(calls->map_fd, BPF_MAP_LOOKUP_ELEM, call, &(u8){ 0 });
 }
 
 bool assistd_calls_next(const struct assistd_calls *calls, struct assistd_call *call)
 {
-	return !map_ask(calls, BPF_MAP_GET_NEXT_KEY, call, call);
+	return !base_bpf_element(calls->map_fd, BPF_MAP_GET_NEXT_KEY, call, call);
 }
