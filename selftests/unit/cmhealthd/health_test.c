@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmhealthd.h"
 
+#include <poll.h>
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 #include <cmocka.h>
@@ -22,14 +24,77 @@ static const struct health primary = { .role = CONF_REPLICA_PRIMARY, .live = tru
 	changing = { .role = CONF_REPLICA_CHANGING, .live = true },
 	unknown;
 
+static union assist_listen address;
+static int source;
+static pid_t server;
+
+static int serve(const void *unused)
+{
+	return !!health_serve(0, 1);
+}
+
+static int server_start(void **state)
+{
+	int listener = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0), ends[2];
+	socklen_t size = sizeof(address);
+
+	assert_true(assist_listen_read("127.0.0.1:1", &address));
+	address.four.sin_port = 0;
+	assert_false(bind(listener, &address.any, size) || listen(listener, SOMAXCONN) ||
+		     getsockname(listener, &address.any, &size) ||
+		     socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends));
+	server = child_start(&(struct child_setup){ .fd_count = 2, .fd = { listener, ends[1] } },
+			     serve, NULL);
+	source = ends[0];
+	return close(listener) || close(ends[1]);
+}
+
+static int server_stop(void **state)
+{
+	return close(source) || child_wait(server);
+}
+
+static int client_open(const char *text)
+{
+	int fd = socket(AF_INET, SOCK_STREAM, 0);
+
+	assert_false(connect(fd, &address.any, sizeof(address)));
+	assert_int_equal(write(fd, text, strlen(text)), strlen(text));
+	return fd;
+}
+
+/* Gives the server @health if it asks. Return: all that it sends until it closes. */
+static const char *answer_of(int fd, const struct health *health)
+{
+	struct pollfd ready[] = { { source, POLLIN, 0 }, { fd, POLLIN, 0 } };
+	static char answer[1024];
+
+	assert_true(poll(ready, 2, -1) > 0);
+	if (ready[0].revents) {
+		assert_int_equal(read(source, answer, 1), 1);
+		assert_int_equal(write(source, health, sizeof(*health)), sizeof(*health));
+	}
+	memset(answer, 0, sizeof(answer));
+	assert_true(recv(fd, answer, sizeof(answer) - 1, MSG_WAITALL) > 0);
+	close(fd);
+	return answer;
+}
+
 static int code_of(const struct health *health, const char *method, const char *path)
 {
-	char line[256], answer[HEALTH_ANSWER_SIZE];
+	const char *answer;
+	char request[256];
 
-	base_str_print(line, sizeof(line), "%s %s HTTP/1.0", method, path);
-	health_answer(health, line, answer);
+	base_str_print(request, sizeof(request), "%s %s HTTP/1.0\r\n\r\n", method, path);
+	answer = answer_of(client_open(request), health);
 	assert_int_equal(!strcmp(method, "GET"), !!strchr(answer, '{'));
 	return (int)strtoul(answer + strlen("HTTP/1.0 "), NULL, 10);
+}
+
+static void assert_bare_ok(const char *answer)
+{
+	assert_memory_equal(answer, "HTTP/1.0 200 OK\r\n", strlen("HTTP/1.0 200 OK\r\n"));
+	assert_string_equal(strstr(answer, "\r\n\r\n"), "\r\n\r\n");
 }
 
 static void paths_have_patronis_codes(void **state)
@@ -48,6 +113,7 @@ static void paths_have_patronis_codes(void **state)
 		"++---- /read-only-sync", "------ /quorum", "+----- /read-only-quorum",
 		"+++++- /liveness", "++---- /readiness", "+++--- /readiness?lag=2MB",
 		"++++++ /patroni", "------ /other", "-+++-- http://primary/replicas",
+		"-+---- /replica?lag=&lag=+1MB+",
 	};
 
 	for (size_t row = 0; row < sizeof(rows) / sizeof(rows[0]); row++) {
@@ -122,39 +188,45 @@ static void files_count_only_for_a_sound_replica(void **state)
 	assert_false(chdir("/") || rmdir(directory));
 }
 
-static int serve(const void *unused)
+static void each_form_of_a_check_is_answered(void **state)
 {
-	health_serve(0, 1);
-	return 0;
+	static const char *const requests[] = {
+		"OPTIONS /primary HTTP/1.1\r\n\r\n", "HEAD /primary HTTP/1.0\n\n",
+		"HEAD /primary HTTP/1.1\r\nHost: n1\r\nConnection: keep-alive\r\n\r\n",
+		"OPTIONS /primary HTTP/1.0\r\ncontent-length: 0\r\n\r\n",
+	};
+
+	for (size_t i = 0; i < 2 * sizeof(requests) / sizeof(requests[0]); i++) {
+		int fd = client_open(requests[i / 2]);
+
+		assert_false(i % 2 && shutdown(fd, SHUT_WR));
+		assert_bare_ok(answer_of(fd, &primary));
+	}
+}
+
+/* A balancer's TCP checks take no place from a client that is still sending. */
+static void bare_connects_leave_nothing(void **state)
+{
+	int slow = client_open("HEAD /primary HTTP/1.0\r\n");
+
+	for (int i = 0; i < 300; i++) {
+		close(client_open(""));
+		assert_int_equal(code_of(&primary, "HEAD", "/"), 200);
+	}
+	assert_int_equal(write(slow, "\r\n", 2), 2);
+	assert_bare_ok(answer_of(slow, &primary));
 }
 
 static void slow_clients_hold_up_nobody(void **state)
 {
-	int listener = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0), ends[2], fd = -1;
-	char answer[HEALTH_ANSWER_SIZE] = "", rest[5000] = "mary HTTP/1.1\r\nLong: ";
-	union assist_listen address;
-	socklen_t size = sizeof(address);
-	pid_t pid;
+	int first = client_open("HEAD /pri"), fd = -1;
+	char byte;
 
-	assert_true(assist_listen_read("127.0.0.1:1", &address));
-	address.four.sin_port = 0;
-	assert_false(bind(listener, &address.any, size) || listen(listener, SOMAXCONN) ||
-		     getsockname(listener, &address.any, &size) ||
-		     socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends));
-	pid = child_start(&(struct child_setup){ .fd_count = 2, .fd = { listener, ends[1] } },
-			  serve, NULL);
-	for (int i = 0; i < 600; i++) {
-		fd = socket(AF_INET, SOCK_STREAM, 0);
-		assert_false(connect(fd, &address.any, size));
-		assert_int_equal(write(fd, "HEAD /pri", 9), 9);
-	}
-	assert_int_equal(write(fd, rest, sizeof(rest)), sizeof(rest));
-	assert_int_equal(read(ends[0], answer, 1), 1);
-	assert_int_equal(write(ends[0], &primary, sizeof(primary)), sizeof(primary));
-	assert_true(recv(fd, answer, sizeof(answer) - 1, MSG_WAITALL) > 0);
-	assert_string_equal(answer, "HTTP/1.0 200 OK\r\n\r\n");
-	close(ends[0]);
-	assert_int_equal(child_wait(pid), 0);
+	for (int i = 0; i < 600; i++)
+		fd = client_open("HEAD /pri");
+	assert_true(dprintf(fd, "mary HTTP/1.1\r\nLong: %05000d\r\n\r\n", 0) > 0);
+	assert_bare_ok(answer_of(fd, &primary));
+	assert_int_equal(recv(first, &byte, 1, MSG_DONTWAIT), 0);
 }
 
 int main(void)
@@ -163,9 +235,11 @@ int main(void)
 		cmocka_unit_test(paths_have_patronis_codes),
 		cmocka_unit_test(the_address_moves_for_what_lasts),
 		cmocka_unit_test(files_count_only_for_a_sound_replica),
+		cmocka_unit_test(each_form_of_a_check_is_answered),
+		cmocka_unit_test(bare_connects_leave_nothing),
 		cmocka_unit_test(slow_clients_hold_up_nobody),
 	};
 
 	cmocka_set_message_output(CM_OUTPUT_TAP);
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, server_start, server_stop);
 }

@@ -6,7 +6,6 @@
 #include <base/base.h>
 #include <conf/conf_replica.h>
 
-#define HEALTH_ANSWER_SIZE	512
 #define HEALTH_NO_LIMIT		UINT64_MAX
 
 /**
@@ -25,6 +24,12 @@ struct health {
 	u64 lag, lag_max;
 };
 
+/* The parameters of a request, or NULL.  @tagged: it asks for a tag, and no node has any. */
+struct health_query {
+	const char *lag, *state;
+	bool tagged;
+};
+
 /* Whether the read-only address may be here.  All zero at first. */
 struct health_resource {
 	bool known, up;
@@ -32,8 +37,10 @@ struct health_resource {
 };
 
 /* cmhealthd_answer.c */
-/* Writes the response to the first @line of a request, which it changes. */
-void health_answer(const struct health *health, char *line, char answer[HEALTH_ANSWER_SIZE]);
+/* Does the node have the role that @path asks for? */
+bool health_passes(const struct health *health, const char *path, const struct health_query *query);
+/* The JSON in the response to a GET. */
+const char *health_body(const struct health *health);
 void health_resource_judge(struct health_resource *resource, const struct health *health,
 			   u64 now_ns);
 
@@ -45,7 +52,7 @@ int health_watch(const char *package, const char *resource, u64 lag_max);
 struct health health_look(void);
 
 /* cmhealthd_http.c */
-/* Serves until @source closes, which answers each byte with a struct health. */
-void health_serve(int listener, int source);
+/* Serves until @source closes, which answers each byte with a struct health.  0 or -errno. */
+int health_serve(int listener, int source);
 
 #endif

@@ -8,52 +8,10 @@
 #define LEAVE_NS	(5 * BASE_NS_PER_S)
 #define RETURN_NS	(10 * BASE_NS_PER_S)
 
-/* @tagged: it asks for a tag, and no node has any. */
-struct query {
-	const char *lag, *state;
-	bool tagged;
-};
-
-static char *unescape(char *text)
-{
-	char *out = text;
-
-	for (const char *in = text; *in; in++, out++) {
-		char digits[3] = { in[1], in[1] ? in[2] : '\0' }, byte;
-
-		if (*in == '%' && !base_hex_read(digits, &byte, 1))
-			in += 2;
-		else
-			byte = *in == '+' ? ' ' : *in;
-		*out = byte;
-	}
-	*out = '\0';
-	return text;
-}
-
-static struct query query_read(char *text)
-{
-	struct query query = { 0 };
-
-	while (text) {
-		char *value = strsep(&text, "&");
-		const char *name = strsep(&value, "=");
-
-		if (!value || !*value)
-			continue;
-		if (!strcmp(name, "lag") && !query.lag)
-			query.lag = base_str_trim(unescape(value));
-		if (!strcmp(name, "replication_state") && !query.state)
-			query.state = unescape(value);
-		query.tagged |= !strncmp(name, "tag_", strlen("tag_"));
-	}
-	return query;
-}
-
 /* Patroni ignores a limit that it cannot read. */
-static bool is_near(const struct health *health, const struct query *query, u64 limit)
+static bool is_near(const struct health *health, const struct health_query *query, u64 limit)
 {
-	assist_lag_read(query->lag ?: "", &limit);
+	assist_lag_read(base_str_trim(strdupa(query->lag ?: "")), &limit);
 	return health->readable && health->lag <= limit;
 }
 
@@ -63,7 +21,7 @@ static bool is_either(const char *path, const char *one, const char *other)
 }
 
 /* Patroni finds some words anywhere in the path, so sites have /replicas and /healthz, too. */
-static bool passes(const struct health *health, const char *path, const struct query *query)
+bool health_passes(const struct health *health, const char *path, const struct health_query *query)
 {
 	bool primary = health->role == CONF_REPLICA_PRIMARY;
 	bool replica = is_near(health, query, HEALTH_NO_LIMIT) &&
@@ -97,37 +55,13 @@ static bool passes(const struct health *health, const char *path, const struct q
 	return primary && !strcmp(path, "/read-only-quorum");
 }
 
-static const char *body_of(const struct health *health)
+const char *health_body(const struct health *health)
 {
 	if (health->role == CONF_REPLICA_PRIMARY)
 		return "{\"state\": \"running\", \"role\": \"primary\"}\n";
 	if (health->readable)
 		return "{\"state\": \"running\", \"role\": \"replica\"}\n";
 	return "{\"state\": \"unknown\"}\n";
-}
-
-void health_answer(const struct health *health, char *line, char answer[HEALTH_ANSWER_SIZE])
-{
-	const char *method = strsep(&line, " "), *status, *body = body_of(health);
-	char *target = strsep(&line, " ");
-	const char *path = strsep(&target, "?");
-	struct query query = query_read(target);
-
-	if (path && !strncmp(path, "http://", strlen("http://")))
-		path = strchr(path + strlen("http://"), '/') ?: "/";
-	if (!line || strncmp(line, "HTTP/1.", strlen("HTTP/1.")))
-		status = "400 Bad Request";
-	else if (!is_either(method, "GET", "HEAD") && strcmp(method, "OPTIONS"))
-		status = "501 Not Implemented";
-	else
-		status = passes(health, path, &query) ? "200 OK" : "503 Service Unavailable";
-	if (strcmp(method, "GET"))
-		base_str_print(answer, HEALTH_ANSWER_SIZE, "HTTP/1.0 %s\r\n\r\n", status);
-	else
-		base_str_print(answer, HEALTH_ANSWER_SIZE,
-			       "HTTP/1.0 %s\r\nContent-Type: application/json\r\n"
-			       "Cache-Control: no-store\r\nContent-Length: %zu\r\n\r\n%s",
-			       status, strlen(body), body);
 }
 
 void health_resource_judge(struct health_resource *resource, const struct health *health,

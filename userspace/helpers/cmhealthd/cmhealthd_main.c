@@ -50,12 +50,14 @@ static bool listener_open(union assist_listen *address)
 
 static int server_run(const void *unused)
 {
+	int err;
+
 	close(ends[0]);
 	if (setgroups(0, NULL) || setgid(NOBODY) || setuid(NOBODY) ||
 	    prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0))
 		return fail("cannot become the user nobody", errno);
-	health_serve(listener, ends[1]);
-	return 1;
+	err = health_serve(listener, ends[1]);
+	return err ? fail("cannot serve HTTP", -err) : 1;
 }
 
 static int server_start(const char *place)
