@@ -281,7 +281,13 @@ int cluster_wait_member(const char *node, unsigned int seconds)
 
 	do {
 		bool runs = ask(node, "status", &status) && member_runs(status, node);
+		const json_t *why = json_object_get(json_object_get(status, "cluster"), "waiting");
 
+		if (base_json_flag(why, "needs_upgrade")) {
+			cmd_error("%s cannot join: %s", node, base_json_text(why, "remedy"));
+			json_decref(status);
+			return CMD_FAILED;
+		}
 		if (!runs && cmd_wait_elapsed_ns(&wait) >= LASTS_MS * BASE_NS_PER_MS)
 			tell_wait(node, status, told, sizeof(told));
 		json_decref(status);

@@ -22,6 +22,7 @@
 #include "cmclconfd_lun.h"
 #include "cmclconfd_output.h"
 #include "cmclconfd_override.h"
+#include "cmclconfd_peer.h"
 #include "cmclconfd_record.h"
 #include "cmclconfd_remote.h"
 #include "cmclconfd_replaced.h"
@@ -39,14 +40,19 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <assist/assist_service.h>
+#include <base/base_json.h>
+#include <base/version.h>
 #include <installed/installed_kmod.h>
 
 static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 {
 	const struct clconfd *daemon = arg;
-	json_t *state = clconfd_state(arg);
 	char why[INSTALLED_KMOD_ERROR_MAX];
+	json_t *state;
 
+	if (base_json_flag(args, "version_only"))
+		return ipc_reply_result(request, utf8_pack("{s:s}", "version", TOCSIN_VERSION));
+	state = clconfd_state(arg);
 	if (installed_kmod_error(daemon->options.run, why))
 		json_object_set_new(state, "module_error", clconfd_text(why));
 	json_object_set_new(state, "detached", clconfd_detached_here(arg) ?: json_null());
@@ -57,6 +63,22 @@ static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 static void op_gather(struct ipc_request *request, json_t *args, void *arg)
 {
 	clconfd_gather(arg, request, args, clconfd_state(arg));
+}
+
+/* Fail the job if the node that leads the change is too old. A request does not tell that. */
+static bool leader_refuse(struct ipc_job *job, const struct conf *conf)
+{
+	const struct conf_node *leader = conf_node_by_name(conf, base_json_text(job->args, "from"));
+	struct net_call *connection = NULL;
+	struct clconfd_call call;
+
+	if (!leader)
+		return false;
+	clconfd_call_init(&call, conf, leader);
+	if (clconfd_call_open(clconfd_of(job), &call, &connection) == -EPROTONOSUPPORT)
+		ipc_job_fail(job, EPROTONOSUPPORT, "%s", call.text);
+	net_call_close(connection);
+	return job->error;
 }
 
 static void run_verify(struct ipc_job *job)
@@ -71,6 +93,10 @@ static void run_verify(struct ipc_job *job)
 	if (!conf || conf_decode(conf, job->data, job->size, &reason)) {
 		ipc_job_fail(job, EINVAL, "the configuration that arrived on %s: %s",
 			     clconfd_of(job)->options.node, reason);
+		free(conf);
+		return;
+	}
+	if (leader_refuse(job, conf)) {
 		free(conf);
 		return;
 	}
@@ -95,8 +121,11 @@ static void run_verify(struct ipc_job *job)
 static void op_verify(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct ipc_job job = { .arg = arg, .request = request, .args = args, .run = run_verify };
+	const struct net_identity *caller = net_request_identity(request);
 	const char *id;
 
+	if (caller)
+		json_object_set_new(args, "from", utf8_string(caller->node));
 	if (clconfd_args(request, args, "{s:s}", "id", &id) && clconfd_upload_take_copy(&job, id))
 		clconfd_job_start(&job);
 }

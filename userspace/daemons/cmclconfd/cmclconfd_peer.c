@@ -2,7 +2,9 @@
 #include "cmclconfd_peer.h"
 #include "cmclconfd_reach.h"
 
+#include <base/base_json.h>
 #include <base/base_pool.h>
+#include <base/version.h>
 #include <conf/conf_address.h>
 
 /* The other end may have to be started first, on a machine that has more to do. */
@@ -66,7 +68,7 @@ void clconfd_call_clear(struct clconfd_call *call)
 }
 
 /* Takes the outcome of a call; @reply is an error's text or the result. */
-static void settle(struct clconfd_call *call, int err, json_t *reply)
+static void settle(struct clconfd_call *call, const char *op, int err, json_t *reply)
 {
 	call->error = err;
 	if (!err) {
@@ -76,11 +78,9 @@ static void settle(struct clconfd_call *call, int err, json_t *reply)
 	if (json_is_string(reply))
 		base_str_print(call->text, sizeof(call->text), "%s", json_string_value(reply));
 	else if (err == -ETIMEDOUT)
-		base_str_print(call->text, sizeof(call->text), "no answer to \"%s\" in time",
-			       call->op);
+		base_str_print(call->text, sizeof(call->text), "no answer to \"%s\" in time", op);
 	else
-		base_str_print(call->text, sizeof(call->text), "\"%s\": %s", call->op,
-			       strerror(-err));
+		base_str_print(call->text, sizeof(call->text), "\"%s\": %s", op, strerror(-err));
 	json_decref(reply);
 }
 
@@ -101,7 +101,7 @@ static void run_here(const struct clconfd *daemon, struct clconfd_call *call)
 	json_t *reply = NULL;
 	int err = ipc_call_path(clconfd_run(daemon, "cmclconfd.sock"), &request, &reply);
 
-	settle(call, err, reply);
+	settle(call, call->op, err, reply);
 }
 
 /* The key that shows the other nodes who asks. Its faults are this node's, not theirs. */
@@ -143,6 +143,26 @@ bool clconfd_call_possible(struct ipc_job *job, const struct clconfd_call *calls
 	return !err;
 }
 
+/* Ask a new connection for the node's release. Return: 0; -EPROTONOSUPPORT: it is too old. */
+static int release_check(struct clconfd_call *call, struct net_call *connection, u64 timeout_ns)
+{
+	json_auto_t *args = utf8_pack("{s:b}", "version_only", 1);
+	const struct ipc_call ping = { .op = "ping", .args = args, .timeout_ns = timeout_ns };
+	char who[CONF_NAME_MAX + 8];
+	json_t *reply = NULL;
+	int err = net_call(connection, &ping, &reply);
+
+	if (err) {
+		settle(call, "ping", err, reply);
+		return err;
+	}
+	base_str_print(who, sizeof(who), "node %s", call->node);
+	if (base_version_refusal(who, base_json_text(reply, "version"), call->text))
+		err = -EPROTONOSUPPORT;
+	json_decref(reply);
+	return err;
+}
+
 /* @fd: from clconfd_reach(), for @address */
 static int open_at(const struct clconfd *daemon, struct clconfd_call *call, const char *address,
 		   int fd, u8 key[2][BASE_KEY_SIZE], struct net_call **connection)
@@ -161,6 +181,11 @@ static int open_at(const struct clconfd *daemon, struct clconfd_call *call, cons
 	}
 	base_key_wipe(config.key, sizeof(config.key));
 	call->reached = err ? NULL : address;
+	err = err ?: release_check(call, *connection, config.timeout_ns);
+	if (err) {
+		net_call_close(*connection);
+		*connection = NULL;
+	}
 	return err;
 }
 
@@ -176,7 +201,7 @@ int clconfd_call_open(const struct clconfd *daemon, struct clconfd_call *call,
 		return err;
 	err = -EHOSTUNREACH;
 	base_str_print(call->text, sizeof(call->text), "no address of it is known");
-	for (unsigned int which, timeouts = 0; err && err != -EACCES; ) {
+	for (unsigned int which, timeouts = 0; err && err != -EACCES && err != -EPROTONOSUPPORT; ) {
 		int fd = clconfd_reach(daemon, call, connect_ns, &tried, &which);
 
 		call->silent = !tried;
@@ -210,7 +235,7 @@ void clconfd_call_run(const struct clconfd *daemon, struct clconfd_call *call)
 	if (call->error)
 		return;
 	err = net_call(connection, &request, &reply);
-	settle(call, err, reply);
+	settle(call, call->op, err, reply);
 	net_call_close(connection);
 }
 

@@ -54,7 +54,10 @@ bool clconfd_call_possible(struct ipc_job *job, const struct clconfd_call *calls
 
 void clconfd_call_run(const struct clconfd *daemon, struct clconfd_call *call);
 
-/* For several requests to another node; the caller closes @connection. Return: 0 or -errno. */
+/*
+ * For several requests to another node; the caller closes @connection.
+ * Return: 0 or -errno; -EPROTONOSUPPORT: the node's release is too old.
+ */
 int clconfd_call_open(const struct clconfd *daemon, struct clconfd_call *call,
 		      struct net_call **connection);
 

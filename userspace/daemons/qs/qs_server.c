@@ -113,6 +113,34 @@ static void send_welcome(struct client *client)
 	send_frame(client, &frame);
 }
 
+/*
+ * Refuse a node whose release is too old, and log that once. Return: true: the client is gone.
+ * Such a node shows the problem of a welcome. Without "unwritable" it would report a lost state.
+ */
+static bool release_refuse(struct client *client, const char *version)
+{
+	Tocsin__QsFrame frame = TOCSIN__QS_FRAME__INIT;
+	Tocsin__QsWelcome welcome = TOCSIN__QS_WELCOME__INIT;
+	bool *too_old = &client->state->too_old[client->node_id - 1], logged = *too_old;
+	char who[200], refusal[BASE_VERSION_REFUSAL_MAX];
+
+	*too_old = base_version_refusal("the node", version, refusal);
+	if (!*too_old)
+		return false;
+	describe(client, who, sizeof(who));
+	if (!logged)
+		qs_log(QS_LOG_WARNING, "client", "%s: refused: %s", who, refusal);
+	welcome.version = QS_VERSION;
+	welcome.software = (char *)TOCSIN_VERSION;
+	welcome.problem = refusal;
+	welcome.unwritable = true;
+	frame.welcome = &welcome;
+	send_frame(client, &frame);
+	net_channel_finish(client->channel);
+	client_free(client);
+	return true;
+}
+
 /* false: the client is gone. */
 static bool take_hello(struct client *client, const Tocsin__QsHello *hello)
 {
@@ -133,6 +161,8 @@ static bool take_hello(struct client *client, const Tocsin__QsHello *hello)
 		client_drop(client, "out of memory");
 		return false;
 	}
+	if (release_refuse(client, hello->software))
+		return false;
 	net_channel_set_idle(client->channel,
 			     silence_ns < SILENCE_NS_MIN ? SILENCE_NS_MIN : silence_ns);
 	qs_state_probe(client->server->config.states, client->state, false);

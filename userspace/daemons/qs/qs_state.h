@@ -15,6 +15,7 @@
  * struct qs_state - one cluster's acceptor
  * @problem: not empty: it may not answer, and why
  * @unwritable: @problem is that the last write failed; @arbiter is still valid
+ * @too_old: by id - 1: that node was refused for its release, and the log says so
  * @written_ns, @write_ns: when the last write ended, and how long it took
  */
 struct qs_state {
@@ -23,6 +24,7 @@ struct qs_state {
 	char path[BASE_PATH_MAX];
 	char problem[QS_STATE_PROBLEM_MAX];
 	bool unwritable;
+	bool too_old[CORE_NODE_ID_MAX];
 	u64 written_ns, write_ns;
 	struct base_record record;
 	struct arbiter_state arbiter;

@@ -21,7 +21,4 @@ enum feature {
 #define FEATURES_OWN	(FEATURE_MAINTENANCE | FEATURE_KEPT | FEATURE_DEVICES | FEATURE_MOVE | \
 			 FEATURE_ROLL | FEATURE_RESTART | FEATURE_STANDBY | FEATURE_REDACT)
 
-/* The release of a cmcld whose hello has @software and @features. Return: "" if it is not known. */
-const char *net_feature_release(const char *software, unsigned int features);
-
 #endif

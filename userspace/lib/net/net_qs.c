@@ -50,9 +50,10 @@ const char *net_qs_state_name(enum net_qs_state state)
 		[NET_QS_DENIED] = "denied",
 		[NET_QS_DAMAGED] = "damaged",
 		[NET_QS_UNWRITABLE] = "down",
+		[NET_QS_TOO_OLD] = "refused",
 	};
 
-	return state <= NET_QS_UNWRITABLE ? name[state] : "unknown";
+	return state <= NET_QS_TOO_OLD ? name[state] : "unknown";
 }
 
 #define for_each_link(link, qs) \
@@ -69,7 +70,8 @@ static int rank_of(const struct link *link)
 {
 	static const int rank[] = {
 		[NET_QS_DOWN] = 1, [NET_QS_CONNECTING] = 2, [NET_QS_DENIED] = 3,
-		[NET_QS_DAMAGED] = 4, [NET_QS_UNWRITABLE] = 4, [NET_QS_UP] = 5,
+		[NET_QS_DAMAGED] = 4, [NET_QS_UNWRITABLE] = 4, [NET_QS_TOO_OLD] = 4,
+		[NET_QS_UP] = 5,
 	};
 
 	return link->to.size ? rank[link->status.state] : 0;
@@ -193,6 +195,7 @@ static void take_welcome(struct link *link, const Tocsin__QsWelcome *welcome)
 {
 	const struct net_qs_config *config = &link->qs->config;
 	struct net_qs_status *status = &link->status;
+	char refusal[BASE_VERSION_REFUSAL_MAX];
 
 	if (welcome->version != QS_VERSION) {
 		give_up(link, NET_QS_DOWN, "the quorum server speaks another protocol version; "
@@ -200,6 +203,10 @@ static void take_welcome(struct link *link, const Tocsin__QsWelcome *welcome)
 		return;
 	}
 	base_str_print(status->version, sizeof(status->version), "%s", welcome->software);
+	if (base_version_refusal("the quorum server", welcome->software, refusal)) {
+		give_up(link, NET_QS_TOO_OLD, refusal);
+		return;
+	}
 	if (!welcome->identity) {
 		give_up(link, welcome->unwritable ? NET_QS_UNWRITABLE : NET_QS_DAMAGED,
 			welcome->problem);

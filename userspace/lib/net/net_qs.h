@@ -28,6 +28,7 @@ enum net_qs_state {
 	NET_QS_DENIED,		/* it knows neither this cluster nor its key */
 	NET_QS_DAMAGED,		/* it has lost this cluster's state, see why */
 	NET_QS_UNWRITABLE,	/* it cannot write this cluster's state, see why */
+	NET_QS_TOO_OLD,		/* its release is refused, see why */
 };
 
 /**

@@ -56,6 +56,7 @@ struct net_sessions;
  *	numbering starts anew; @dropped: own messages that were never
  *	acknowledged by the former one
  * @peer_state: connected by at least one path, or by none any more
+ * @peer_refused: the peer's release is too old for a session; once until it is upgraded
  * @report: something an administrator should read (path connected or broken with
  *	its reason, connection refused); @error: it is a problem
  * net_sessions_send() may be called from each; net_sessions_destroy() and
@@ -65,6 +66,7 @@ struct net_session_ops {
 	void (*message)(void *arg, u16 peer, u32 type, const u8 *data, size_t size);
 	void (*peer_reset)(void *arg, u16 peer, u64 incarnation, u64 dropped);
 	void (*peer_state)(void *arg, u16 peer, bool connected);
+	void (*peer_refused)(void *arg, u16 peer, const char *version);
 	void (*report)(void *arg, bool error, const char *text);
 };
 

@@ -67,6 +67,7 @@ struct session_peer {
 	struct session_link link[NET_SESSION_PATHS_MAX];
 	int active;		/* link that carries messages, or SESSION_NONE */
 	int ack_link;		/* link that wants an acknowledgement, or SESSION_NONE */
+	bool refused;		/* its last hello was of a release that is too old */
 
 	u64 life;		/* acceptor: own; connector: the peer's, as bound */
 	u64 session;		/* 0: not bound */

@@ -87,7 +87,8 @@ static void send_hello(struct session_link *link, enum session_step step)
 	hello.incarnation = sessions->config.incarnation;
 	hello.path = link->path;
 	hello.life = peer->life;
-	hello.session = peer->session;
+	/* A refused connector answers an unknown session with RESTART, and so never feels bound. */
+	hello.session = peer->refused ? base_random_u64() : peer->session;
 	hello.software = (char *)TOCSIN_VERSION;
 	link->offered_quiet = sessions->peer_count >= NET_SESSION_QUIET_PEERS;
 	hello.features = FEATURES_OWN | (link->offered_quiet ? FEATURE_QUIET : 0);
@@ -151,6 +152,14 @@ static void link_ready(struct session_link *link, const Tocsin__SessionHello *he
 	session_choose(peer);
 }
 
+/* The version goes into the status and the log. Return: "" unless it looks like one. */
+static const char *version_of(const Tocsin__SessionHello *hello)
+{
+	size_t length = strspn(hello->software, "0123456789abcdefghijklmnopqrstuvwxyz.+-~");
+
+	return !hello->software[length] && length < TOCSIN_VERSION_MAX ? hello->software : "";
+}
+
 static void bind_session(struct session_peer *peer, u64 session,
 			 const Tocsin__SessionHello *hello)
 {
@@ -160,8 +169,7 @@ static void bind_session(struct session_peer *peer, u64 session,
 	peer->session = session;
 	peer->incarnation = hello->incarnation;
 	peer->stats.features = hello->features;
-	base_str_print(peer->stats.version, sizeof(peer->stats.version), "%s",
-		       net_feature_release(hello->software, hello->features));
+	base_str_print(peer->stats.version, sizeof(peer->stats.version), "%s", version_of(hello));
 	peer->dropped = 0;
 	sessions->config.ops->peer_reset(sessions->config.arg, peer->id, peer->incarnation,
 					 dropped);
@@ -210,12 +218,31 @@ static void take_bind(struct session_link *link, const Tocsin__SessionHello *hel
 	send_hello(link, SESSION_STATE);
 }
 
+/* Close the link if the peer's release is too old. Return: whether it is. */
+static bool release_refuse(struct session_link *link, const Tocsin__SessionHello *hello)
+{
+	struct session_peer *peer = link->peer;
+	const struct net_session_config *config = &peer->sessions->config;
+	bool known = peer->refused;
+
+	peer->refused = !base_version_is_supported(hello->software);
+	if (!peer->refused)
+		return false;
+	link->complained = true;
+	session_link_drop(link, "its release is too old");
+	if (!known && config->ops->peer_refused)
+		config->ops->peer_refused(config->arg, peer->id, version_of(hello));
+	return true;
+}
+
 void session_take_hello(struct session_link *link, const Tocsin__SessionHello *hello)
 {
 	struct session_peer *peer = link->peer;
 	struct net_sessions *sessions = peer->sessions;
 	bool state = hello->step == SESSION_STATE;
 
+	if (release_refuse(link, hello))
+		return;
 	if (hello->version != SESSION_VERSION)
 		session_link_drop(link, "speaks another version of the session protocol");
 	else if (hello->cluster != sessions->config.identity.cluster_id)

@@ -86,6 +86,8 @@ static const char *quorum_remedy(const json_t *server)
 		       "quorum-server.rst.";
 	if (base_json_is(server, "state", "state_lost"))
 		return "It has lost its state; see quorum-server.rst.";
+	if (base_json_is(server, "state", "too_old"))
+		return "Upgrade the quorum server; see upgrading.rst.";
 	if (base_json_is(server, "state", "cannot_write"))
 		return "Repair the disk or file system of its state on {part}. It then serves "
 		       "again by itself.";

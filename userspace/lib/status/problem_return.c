@@ -3,6 +3,7 @@
 #include "problem_private.h"
 
 #include <base/base.h>
+#include <base/version.h>
 #include <conf/conf_binary.h>
 
 #define TEXT_MAX	512
@@ -56,6 +57,20 @@ static void add_content(const struct problem_search *search, const char *name,
 			       "&& cmrunnode {object}'");
 }
 
+static bool find_too_old(const struct problem_search *search, const char *name)
+{
+	const json_t *node = base_json_named(json_object_get(search->status, "nodes"), name);
+	const char *version = base_json_text_or(node, "too_old", NULL);
+	char why[BASE_VERSION_REFUSAL_MAX];
+
+	if (!version)
+		return false;
+	problem_add(search, "node_kept_out", name, base_json_text(search->status, "self"),
+		    .why = base_version_refusal("it", version, why),
+		    .remedy = "See upgrading.rst.");
+	return true;
+}
+
 bool problem_find_kept_out(const struct problem_search *search, const char *name)
 {
 	const json_t *conflict = problem_kept_out(search, name);
@@ -65,7 +80,7 @@ bool problem_find_kept_out(const struct problem_search *search, const char *name
 	char why[TEXT_MAX], remedy[TEXT_MAX], command[COMMAND_MAX];
 
 	if (!conflict)
-		return false;
+		return find_too_old(search, name);
 	if (base_json_is(conflict, "cause", "content")) {
 		add_content(search, name, conflict);
 		return true;

@@ -156,8 +156,8 @@ const struct problem_row problem_table[] = {
 	{ "node_kept_out", PROBLEM_CRITICAL, "node", TAKEOVER_WEAKENED, 0,
 	  "{object} may not join {part}",
 	  "Restart the cluster, or replace the node's configuration; see not-joining.rst.", "",
-	  "The node has a configuration that the members cannot take over while they run, or it "
-	  "has gone on without them by cmruncl --powered-off." },
+	  "The node has a configuration that the members cannot take over while they run, it "
+	  "has gone on without them by cmruncl --powered-off, or its release is too old." },
 	{ "node_duplicate", PROBLEM_CRITICAL, "node", TAKEOVER_DOUBTFUL,
 	  PROBLEM_REDUNDANCY | PROBLEM_MEMBERSHIP,
 	  "Two machines claim to be node {object}",

@@ -23,6 +23,7 @@
 static const struct status_object waiting = { "waiting", FIELDS(
 	FIELD("for", STRING, "The reason, in words."),
 	FIELD("remedy", STRING, "What to do; empty if there is nothing to do."),
+	FIELD("needs_upgrade", BOOLEAN | OPTIONAL, "The release of a member is too old."),
 	FIELD("remaining_ns", INTEGER | OPTIONAL,
 	      "Time until the wait ends by itself, if that is known.")
 ) };
@@ -34,7 +35,8 @@ const struct status_object status_quorum_server = { "quorum_server", FIELDS(
 	FIELD("name", STRING, "QS_HOST of the configuration."),
 	FIELD("status", STRING, "`up` or `down`, as the answering node sees it."),
 	FIELD("state", STRING,
-	      "`running`, `refusing`, `access_denied`, `state_lost`, `cannot_write` or `unknown`."),
+	      "`running`, `refusing`, `access_denied`, `state_lost`, `cannot_write`, `too_old` or "
+	      "`unknown`."),
 	REFUSAL,
 	FIELD("address", STRING, "The address at which it is reached."),
 	FIELD("version", STRING, "Its release. Those up to 0.3 all say `0.1`."),
@@ -192,6 +194,8 @@ const struct status_object status_node = { "node", FIELDS(
 	      "The nodes that it hears but has no session with."),
 	FIELD("duplicate", STRING | OPTIONAL,
 	      "The hardware address of another machine that claims to be this node."),
+	FIELD("too_old", STRING | OPTIONAL,
+	      "The release of its cmcld, if the answering node refuses that as too old."),
 	PART("kept_out", OPTIONAL, kept_out,
 	     "Why it may not join. The members report that, and the node itself."),
 	PART("fence_devices", LIST | OPTIONAL, fence_device,

@@ -138,7 +138,9 @@ void member_heard_fill(struct member *m, struct member_heard *heard)
 	for (i = 0; i < m->peer_count; i++) {
 		const struct member_peer *peer = &m->peer[i];
 
-		if (!member_hears(m, peer->id, peer->incarnation))
+		/* Rule 17: no view may begin with two nodes that lack a session. */
+		if (!member_hears(m, peer->id, peer->incarnation) ||
+		    (!member_installed(m) && peer->no_session))
 			continue;
 		heard->peer[heard->count].id = peer->id;
 		heard->peer[heard->count].incarnation = peer->incarnation;

@@ -176,7 +176,8 @@ static bool qs_answers(struct clconfd_party *party)
 	char why[CLCONFD_TEXT_MAX];
 
 	if (!(party->kinds & CONF_STEP_QS) || !clconfd_party_any_runs(party) ||
-	    !clconfd_running_qs(clconfd_of(party->job), party->conf, why))
+	    (!clconfd_running_qs(clconfd_of(party->job), party->conf, why) &&
+	     !clconfd_arbiter_is_too_old(clconfd_of(party->job), party->conf, why)))
 		return true;
 	ipc_job_fail(party->job, EHOSTUNREACH, "nothing was changed: %s", why);
 	return false;

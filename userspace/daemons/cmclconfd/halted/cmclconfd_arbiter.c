@@ -17,6 +17,7 @@ struct exchange {
 	struct member_arbiter_answer answer;
 	u64 generation;
 	bool answered;
+	char refusal[NET_QS_TEXT_MAX];	/* of a server that is too old */
 	u8 heard[NET_QS_HEARD_BYTES];
 	struct lock_reply lun;
 };
@@ -25,6 +26,8 @@ static void on_status(void *arg, const struct net_qs_status *status)
 {
 	struct exchange *exchange = arg;
 
+	if (status->state == NET_QS_TOO_OLD)
+		memcpy(exchange->refusal, status->why, sizeof(exchange->refusal));
 	if (status->state != NET_QS_UP)
 		return;
 	memcpy(exchange->heard, status->heard, sizeof(exchange->heard));
@@ -101,7 +104,7 @@ static int run(const struct clconfd *daemon, const struct conf *conf, struct exc
 		return err;
 	err = qs_create(daemon, conf, event, exchange);
 	if (!err) {
-		while (!exchange->answered && base_clock_ns() < until_ns &&
+		while (!exchange->answered && !*exchange->refusal && base_clock_ns() < until_ns &&
 		       sd_event_run(event, LOOK_US) >= 0)
 			;
 		net_qs_destroy(exchange->qs);
@@ -142,6 +145,19 @@ int clconfd_arbiter_ask(const struct clconfd *daemon, const struct conf *conf, u
 		*answer = exchange->answer;
 	free(exchange);
 	return err;
+}
+
+bool clconfd_arbiter_is_too_old(const struct clconfd *daemon, const struct conf *conf,
+				char why[CLCONFD_TEXT_MAX])
+{
+	struct exchange *exchange = conf->cluster.qs.host ? malloc(sizeof(*exchange)) : NULL;
+
+	if (!exchange)
+		return false;
+	ask(daemon, conf, MEMBER_MESSAGE_ARBITER_QUERY, NULL, exchange);
+	base_str_print(why, CLCONFD_TEXT_MAX, "%s", exchange->refusal);
+	free(exchange);
+	return *why;
 }
 
 /* ---- the newest generation ---- */

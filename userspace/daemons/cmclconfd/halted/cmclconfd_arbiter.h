@@ -16,6 +16,10 @@
 int clconfd_arbiter_ask(const struct clconfd *daemon, const struct conf *conf, u16 type,
 			const struct member_value *value, struct member_arbiter_answer *answer);
 
+/* Does @conf name a quorum server whose release is refused? Then @why says so. */
+bool clconfd_arbiter_is_too_old(const struct clconfd *daemon, const struct conf *conf,
+				char why[CLCONFD_TEXT_MAX]);
+
 /**
  * clconfd_arbiter_hears - which of @nodes talks to the quorum server, or writes to the lock LUN?
  * Return: its id; 0: none; -EOPNOTSUPP: the server's release does not tell; -ENOKEY: none, but

@@ -36,6 +36,9 @@ static void run_systemctl(struct ipc_job *job)
 
 	if (code && !strcmp(verb, "start") && installed_kmod_error(options->run, why))
 		ipc_job_fail(job, EIO, INSTALLED_KMOD_ADVICE, why);
+	else if (code && !strcmp(verb, "start") &&
+		 installed_kmod_refusal(INSTALLED_KMOD_DIRECTORY, why))
+		ipc_job_fail(job, EPROTONOSUPPORT, "%s", why);
 	else if (code)
 		ipc_job_fail(job, code < 0 ? code : EIO, "%s %s %s on %s failed: %s; there "
 			     "see journalctl -u tocsin-cmcld", options->systemctl, verb,

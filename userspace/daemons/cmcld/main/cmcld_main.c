@@ -183,6 +183,10 @@ static int run(const struct arguments *arguments, struct cmcld_config *config)
 		fprintf(stderr, "cmcld: " INSTALLED_KMOD_ADVICE "\n", why);
 		return EXIT_NO_MODULE;
 	}
+	if (installed_kmod_refusal(INSTALLED_KMOD_DIRECTORY, why)) {
+		fprintf(stderr, "cmcld: %s\n", why);
+		return EXIT_NO_MODULE;
+	}
 	signals_block();
 	mkdir("/run/tocsin", 0755);
 	mkdir("/var/lib/tocsin", 0700);

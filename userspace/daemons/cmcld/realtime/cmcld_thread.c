@@ -170,6 +170,11 @@ static void on_peer_state(void *arg, u16 peer, bool connected)
 		cmcld_tell(cmcld, CMCLD_TELL_PEER_LOST, peer, "", 0);
 }
 
+static void on_peer_refused(void *arg, u16 peer, const char *version)
+{
+	cmcld_nodes_refuse(arg, peer, version);
+}
+
 static void on_qs_message(void *arg, const struct member_message *message)
 {
 	if (message->from == 0)
@@ -186,6 +191,7 @@ static const struct cmcld_session_ops session_ops = {
 	.message = on_message,
 	.peer_reset = on_peer_reset,
 	.peer_state = on_peer_state,
+	.peer_refused = on_peer_refused,
 	.qs_message = on_qs_message,
 	.qs_status = on_qs_status,
 };

@@ -52,6 +52,7 @@ struct cmcld_snapshot_node {
 	u64 incarnation;	/* 0: not known */
 	u32 features;		/* net/feature.h; 0 before its first hello */
 	char version[TOCSIN_VERSION_MAX];	/* of its cmcld; "": not known */
+	bool too_old;		/* it is heard, and its version is refused */
 	bool connected;		/* by a session; true for this node */
 	u64 no_session;		/* bit i: it hears node i, and has no session with it */
 	char duplicate[NEIGHBOUR_MAC_TEXT];	/* of another machine that claims to be it */
@@ -106,6 +107,7 @@ struct cmcld_address_list {
  */
 struct cmcld_wait {
 	u64 until_ns;
+	bool needs_upgrade;	/* so a command need not wait */
 	char what[320];
 	char remedy[560];
 };

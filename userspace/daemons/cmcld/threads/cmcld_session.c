@@ -47,21 +47,6 @@ struct cmcld_session {
 	struct member_message message;
 };
 
-static u64 tag_make(u16 peer, u32 second)
-{
-	return (u64)second << 16 | peer;
-}
-
-static u16 tag_peer(u64 tag)
-{
-	return (u16)tag;
-}
-
-static u32 tag_second(u64 tag)
-{
-	return (u32)(tag >> 16);
-}
-
 /* ---- session thread: what arrives ---- */
 
 /*
@@ -128,6 +113,11 @@ static void on_peer_state(void *arg, u16 peer, bool connected)
 	pass(arg, IN_STATE, tag_make(peer, connected), "", 0);
 }
 
+static void on_peer_refused(void *arg, u16 peer, const char *version)
+{
+	pass(arg, IN_REFUSED, tag_make(peer, 0), version, strlen(version) + 1);
+}
+
 static void on_report(void *arg, bool error, const char *text)
 {
 	cmcld_log(error ? LOG_WARNING : LOG_INFO, "%s", text);
@@ -137,6 +127,7 @@ static const struct net_session_ops session_ops = {
 	.message = on_message,
 	.peer_reset = on_peer_reset,
 	.peer_state = on_peer_state,
+	.peer_refused = on_peer_refused,
 	.report = on_report,
 };
 
@@ -562,6 +553,9 @@ static void deliver(const struct cmcld_block *block, const struct cmcld_session_
 	case IN_RESET:
 		memcpy(&stats, block->data, sizeof(stats));
 		ops->peer_reset(arg, peer, &stats);
+		break;
+	case IN_REFUSED:
+		ops->peer_refused(arg, peer, (const char *)block->data);
 		break;
 	case IN_STATE:
 		ops->peer_state(arg, peer, second);

@@ -36,6 +36,7 @@ struct cmcld_session_ops {
 	void (*message)(void *arg, u16 peer, u32 type, const void *data, size_t size);
 	void (*peer_reset)(void *arg, u16 peer, const struct net_session_stats *hello);
 	void (*peer_state)(void *arg, u16 peer, bool connected);
+	void (*peer_refused)(void *arg, u16 peer, const char *version);
 	void (*qs_message)(void *arg, const struct member_message *message);
 	void (*qs_status)(void *arg, const struct net_qs_status *status);
 };

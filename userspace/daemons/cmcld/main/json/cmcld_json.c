@@ -78,6 +78,8 @@ static json_t *wait_json(const struct cmcld_snapshot *snapshot)
 	const struct cmcld_wait *wait = &snapshot->wait;
 	json_t *out = utf8_pack("{s:s, s:s}", "for", wait->what, "remedy", wait->remedy);
 
+	if (wait->needs_upgrade)
+		json_object_set_new(out, "needs_upgrade", json_true());
 	if (out && wait->until_ns > snapshot->t_ns)
 		json_object_set_new(out, "remaining_ns", json_integer((json_int_t)(
 					    wait->until_ns - snapshot->t_ns)));
@@ -188,7 +190,8 @@ static json_t *node_json(const struct cmcld_snapshot *snapshot, int index,
 	const struct cmcld_snapshot_node *state = &snapshot->node[index];
 	bool runs = state->state == CMCLD_NODE_RUNNING || state->state == CMCLD_NODE_JOINING;
 
-	return utf8_pack("{s:s, s:i, s:s, s:s, s:o, s:b, s:b, s:s*, s:o, s:o*, s:o*, s:o, s:o*}",
+	return utf8_pack("{s:s, s:i, s:s, s:s, s:o, s:b, s:b, s:s*, s:o, s:o*, s:o*, s:o, s:o*, "
+			 "s:o*}",
 			 "name", node->name, "id", node->id,
 			 "status", node_status(state->state, snapshot->isolated.now),
 			 "state", cmcld_node_state_name(state->state),
@@ -200,6 +203,7 @@ static json_t *node_json(const struct cmcld_snapshot *snapshot, int index,
 			 "standbys", cmcld_json_standbys(snapshot, index),
 			 "subnets", cmcld_json_subnets(snapshot, index),
 			 "paths", paths_json(snapshot->conf, paths, node->id),
+			 "too_old", state->too_old ? utf8_string(state->version) : NULL,
 			 "kept_out", conflict_json(snapshot->conf, &state->conflict));
 }
 

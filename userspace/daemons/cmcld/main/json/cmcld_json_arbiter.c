@@ -27,6 +27,8 @@ static const char *state_name(const struct cmcld_snapshot *snapshot)
 		return "state_lost";
 	case NET_QS_UNWRITABLE:
 		return "cannot_write";
+	case NET_QS_TOO_OLD:
+		return "too_old";
 	default:
 		return "unknown";
 	}

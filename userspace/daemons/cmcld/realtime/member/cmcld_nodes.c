@@ -25,6 +25,8 @@ struct node {
 	enum gone gone;		/* how it left the last view that held it */
 	bool connected;
 	bool heard;		/* heartbeats arrive */
+	bool in_cluster;	/* they say that it is a member */
+	bool too_old;		/* its release gets no session */
 	u16 notes;		/* of its last heartbeat before a silence */
 	u8 path[CORE_PATHS_MAX]; /* what was passed on: enum core_path_state + 1; 0: nothing */
 	u32 features;		/* from its newest hello */
@@ -322,6 +324,8 @@ void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *even
 {
 	struct node *node = node_of(cmcld, event->peer);
 
+	if (node && (event->type == CORE_EVENT_PEER_HEARD || event->type == CORE_EVENT_FRONTIER))
+		node->in_cluster = event->installed_epoch;
 	if (!is_news(node, event))
 		return;
 	switch (event->type) {
@@ -393,8 +397,57 @@ void cmcld_nodes_features(struct cmcld *cmcld, u16 id, u32 features, const char 
 
 	if (!node)
 		return;
+	node->too_old = false;
 	node->features = features;
 	base_str_print(node->version, sizeof(node->version), "%s", version);
+}
+
+static const char *refusal_print(const struct cmcld *cmcld, u16 id, const struct node *node,
+				 char text[BASE_VERSION_REFUSAL_MAX])
+{
+	char who[CONF_NAME_MAX + 8];
+
+	base_str_print(who, sizeof(who), "node %s", cmcld_node_name(cmcld, id));
+	return base_version_refusal(who, node->version, text) ?: "";
+}
+
+void cmcld_nodes_refuse(struct cmcld *cmcld, u16 id, const char *version)
+{
+	struct node *node = node_of(cmcld, id);
+	char text[BASE_VERSION_REFUSAL_MAX];
+
+	if (!node)
+		return;
+	node->too_old = true;
+	base_str_print(node->version, sizeof(node->version), "%s", version);
+	cmcld_log(LOG_ERR, "Refusing a session: %s", refusal_print(cmcld, id, node, text));
+	cmcld_publish_mark(cmcld);
+}
+
+bool cmcld_nodes_is_too_old(struct cmcld *cmcld, u16 id)
+{
+	const struct node *node = node_of(cmcld, id);
+
+	return node && node->too_old && node->heard;
+}
+
+bool cmcld_nodes_waits(struct cmcld *cmcld, struct cmcld_wait *wait)
+{
+	char text[BASE_VERSION_REFUSAL_MAX];
+
+	for (u16 i = 0; i < cmcld->conf->cluster.node_count; i++) {
+		const struct node *node = &cmcld->nodes->node[i];
+		u16 id = cmcld->conf->cluster.node[i].id;
+
+		if (!cmcld_nodes_is_too_old(cmcld, id) || !node->in_cluster)
+			continue;
+		base_str_print(wait->what, sizeof(wait->what), "an upgrade of the members");
+		base_str_print(wait->remedy, sizeof(wait->remedy), "%s",
+			       refusal_print(cmcld, id, node, text));
+		wait->needs_upgrade = true;
+		return true;
+	}
+	return false;
 }
 
 bool cmcld_nodes_has(struct cmcld *cmcld, u16 id, u32 features)
@@ -450,8 +503,9 @@ void cmcld_nodes_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snap
 		out->connected = self || node->connected;
 		out->incarnation = self ? cmcld->incarnation : node->incarnation;
 		out->features = self ? FEATURES_OWN : node->features;
-		base_str_print(out->version, sizeof(out->version), "%s",
-			       self ? TOCSIN_VERSION : node->connected ? node->version : "");
+		out->too_old = node->too_old && node->heard;
+		base_str_print(out->version, sizeof(out->version), "%s", self ? TOCSIN_VERSION :
+			       node->connected || out->too_old ? node->version : "");
 		out->safe_waiting = cmcld_member_waiting(cmcld, id, now);
 	}
 }

@@ -79,7 +79,8 @@ static void losses_update(struct cmcld *cmcld, u64 now_ns)
 			u16 peer = cluster->node[b].id;
 
 			if (!member_session_lost(member, cluster->node[a].id, peer) ||
-			    cmcld_nodes_has_left(cmcld, peer))
+			    cmcld_nodes_has_left(cmcld, peer) ||
+			    cmcld_nodes_is_too_old(cmcld, peer))
 				continue;
 			lost[a] |= 1ULL << b;
 			lost[b] |= 1ULL << a;

@@ -122,9 +122,9 @@ static void wait_fill(struct cmcld *cmcld, struct cmcld_wait *wait)
 	struct member_awaited awaited;
 
 	if (cmcld_member_left(cmcld) || cmcld_member_view(cmcld) ||
-	    cmcld_health_waits(cmcld, wait) || cmcld_catchup_waits(cmcld, wait) ||
-	    cmcld_join_waits(cmcld, wait) || cmcld_conflict_waits(cmcld, wait) ||
-	    cmcld_outage_waits(cmcld, wait))
+	    cmcld_nodes_waits(cmcld, wait) || cmcld_health_waits(cmcld, wait) ||
+	    cmcld_catchup_waits(cmcld, wait) || cmcld_join_waits(cmcld, wait) ||
+	    cmcld_conflict_waits(cmcld, wait) || cmcld_outage_waits(cmcld, wait))
 		return;
 	if (cmcld_member_awaits(cmcld, &awaited)) {
 		awaited_print(cmcld, &awaited, wait);
@@ -148,7 +148,8 @@ static void tell(struct cmcld *cmcld, const struct cmcld_wait *wait, u64 now_ns)
 		cmcld_admin_report(cmcld, MEMBER_REASON_FORMING, text);
 		cmcld->waiting->progress_ns = now_ns + PROGRESS_NS;
 	}
-	if (now_ns < cmcld->waiting->tell_ns)
+	/* The refusal of the session is in the log already. */
+	if (now_ns < cmcld->waiting->tell_ns || wait->needs_upgrade)
 		return;
 	cmcld_log(LOG_NOTICE, "%s", text);
 	cmcld->waiting->told_ns = now_ns;
