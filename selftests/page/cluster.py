@@ -128,7 +128,7 @@ class Cluster:
         self.waits = {}         # by node, the automatic moves that wait for its files
         self.incidents, self.downtime = [], []
         self.history = []
-        self.output = {}        # by node; the others run release 0.5
+        self.output = {}        # by node; the others cannot read their log
         self.drills = {}
         self.cases = []         # the stories that were asked for: (incident, package)
         self.requests.clear()
@@ -203,7 +203,7 @@ class Cluster:
 
     def _output(self, node, args):
         if node not in self.output:
-            raise Refused("no such operation", errno.EOPNOTSUPP)
+            raise Refused("its log cannot be read", errno.EIO)
         return {"events": [one for one in self.output[node] if args["events"] or "what" not in one]}
 
     def _incidents(self, args):

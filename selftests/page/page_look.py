@@ -122,17 +122,15 @@ def warning_named(stage):
 
 def versions(stage):
     """the page and the metrics have the release that runs, and another that is installed"""
-    del stage.cluster.nodes[0]["version"]
     stage.cluster.nodes[1]["version"] = "0.2"
     stage.open()
-    wanted = ["0.3 or earlier (0.4 is installed)", "0.2 (0.4 is installed)", "0.4"]
+    wanted = ["0.4", "0.2 (0.4 is installed)", "0.4"]
     stage.browser.until("the versions", lambda: wanted == stage.browser.run(
         """return [...document.querySelectorAll("#node-list dt")].filter((term) =>
             term.textContent === "Version").map((term) => term.nextSibling.textContent)"""))
     samples = re.findall(r'^tocsin_node_version_info\{node="(.*)",version="(.*)",'
                          r'installed_version="(.*)"\} 1$', stage.world.get("/metrics"), re.M)
-    assert samples == [("n1", "0.3 or earlier", "0.4"), ("n2", "0.2", ""), ("n3", "0.4", "")], \
-        samples
+    assert samples == [("n1", "0.4", ""), ("n2", "0.2", ""), ("n3", "0.4", "")], samples
 
 
 def drills(stage):
@@ -390,7 +388,7 @@ def log(stage):
     for css in ("#package-list summary", "#package-list .log summary"):
         page.click(css)
     page.until_text("#package-list .log", "n1 log: first", f"n2 log: {HOSTILE}",
-                    "n3 is missing: it runs a release before 0.6")
+                    "n3 is missing: its log cannot be read")
     assert not page.run("return window.hit || document.querySelector('.folder img')")
     cluster.output["n1"].append(line(4, "last"))
     page.until_text("#package-list .log", "n1 log: last")

@@ -204,7 +204,7 @@ def timer_not_armed(cluster):
 
 @case(YES)
 def timer_late(cluster):
-    cluster.own["n2"]["heartbeat"] = {"check_late_max_ns": 60000000, "toc_margin_ns": 100000000}
+    cluster.own["n2"]["heartbeat"] = {"check_late_recent_ns": 60000000, "toc_margin_ns": 100000000}
 
 
 @case(DOUBT)

@@ -99,10 +99,10 @@ def logs():
         return {"time_us": second * 10**6, "program": "log", "text": text, **more}
     nodes = [{"name": "n1", "events": [line(1, "b"), line(1, "a", estimated=True), line(3, "d")]},
              {"name": "n2", "events": [line(2, "\033]0;title\007c\nmore")]},
-             {"name": "n3", "error": "it runs a release before 0.6"}]
+             {"name": "n3", "error": "it does not answer"}]
     with Recorder(recorded(), **{"cluster-output": {"nodes": nodes}}) as node:
         code, out, said, _ = node.tocsin("logs", "web")
-        assert not code and "node n3 is missing: it runs a release" in said, said
+        assert not code and "node n3 is missing: it does not answer" in said, said
         assert out.replace("1970-01-01 00:00:0", "").splitlines() == [
             "1  n1 log: b", "1~ n1 log: a", "2  n2 log: ?]0;title?c", "2  n2 log: more",
             "3  n1 log: d"], out

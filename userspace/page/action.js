@@ -22,8 +22,6 @@ const WHERE = {
 	enable: "all: it starts and moves by itself", disable: "all: it does not move by itself",
 };
 
-const NO_SUCH_OPERATION = 95;
-
 const ui = {};
 let asked = null;		/* { kind, name, verb, node } */
 let turn = 0;			/* answers for an earlier choice are dropped */
@@ -76,12 +74,9 @@ function tell(level, ...children) {
 }
 
 function tellError(error) {
-	const remedy = error.code === NO_SUCH_OPERATION ? "This cmcld is of an earlier release, and " +
-		"foretells nothing. Use the command on a node." : error.remedy;
-
 	tell("bad", make("b", {}, error.message));
-	if (remedy)
-		ui.preview.append(make("p", {}, `What to do: ${remedy}`));
+	if (error.remedy)
+		ui.preview.append(make("p", {}, `What to do: ${error.remedy}`));
 }
 
 /* ---- consequences ---- */

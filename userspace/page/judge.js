@@ -82,15 +82,10 @@ export function packageState(p) {
 
 /* ---- one more failure ---- */
 
-/* A page that stays open may get its answers from release 0.4, which lacks the field. */
-function takeoverOf(problem) {
-	return problem.takeover || "doubtful";
-}
-
 /* Would the packages go on running if any one node failed now? The list of problems decides. */
 export function survival(data) {
 	const find = (problems, ...values) =>
-		(problems || []).find((one) => values.includes(takeoverOf(one)));
+		(problems || []).find((one) => values.includes(one.takeover));
 	const up = data.nodes.filter((node) => node.status === "up").length;
 	const tie = find(data.problems, "tie");
 	const doubt = find(data.problems, "stalled", "unfit", "doubtful");

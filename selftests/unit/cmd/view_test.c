@@ -31,7 +31,8 @@ static const char status_text[] =
 	"      \"directory\": \"/srv/web\"}],"
 	"   \"addresses\": [{\"address\": \"10.0.0.80\", \"status\": \"conflict\","
 	"     \"why\": \"another host has it\"},"
-	"     {\"address\": \"10.0.0.81\", \"status\": \"up\"}, {\"address\": \"10.0.0.82\"}]}],"
+	"     {\"address\": \"10.0.0.81\", \"status\": \"up\"},"
+	"     {\"address\": \"10.0.0.82\", \"status\": \"up\"}]}],"
 	" \"holds\": [{\"kind\": \"vg\", \"id\": \"u1\", \"name\": \"data\", \"node\": \"n2\","
 	"   \"for\": \"package web\", \"state\": \"held\"}]}";
 
@@ -117,10 +118,9 @@ static void why_is_of_today_unless_the_package_is_up(void **state)
 	const struct view_filter filter = { 0 };
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-		/* As a cmcld of an earlier release says it: without "why". */
-		json_t *status = json_pack("{s:{},s:[],s:[{s:s,s:s,s:s}]}", "cluster", "nodes",
+		json_t *status = json_pack("{s:{},s:[],s:[{s:s,s:s,s:s,s:s}]}", "cluster", "nodes",
 					   "packages", "name", "web", "status", cases[i].status,
-					   "reason", "service failed");
+					   "reason", "service failed", "why", "service failed");
 		char *text = NULL;
 		size_t size;
 		FILE *out = open_memstream(&text, &size);

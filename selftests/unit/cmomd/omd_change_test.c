@@ -66,13 +66,6 @@ static void preview(void **state)
 {
 	struct http http;
 
-	/* Of an earlier release. */
-	http = http_post("/v1/package/p1/halt", "{\"preview\": true}");
-	assert_int_equal(http.status, 501);
-	assert_non_null(strstr(http_text(&http, "error"), "different versions"));
-	assert_int_equal(fakes->changes, 0);
-	http_end(&http);
-	fakes->knows = true;
 	http = http_post("/v1/package/p1/halt", "{\"preview\": true}");
 	assert_int_equal(http.status, 200);
 	assert_true(json_is_true(json_object_get(http.json, "preview")));

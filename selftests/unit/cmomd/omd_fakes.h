@@ -30,10 +30,7 @@ static void fake_status(struct ipc_request *request, json_t *args, void *arg)
 
 static void fake_preview(struct ipc_request *request, json_t *args, void *arg)
 {
-	if (!fakes->knows)
-		ipc_reply_error(request, EOPNOTSUPP, "no such operation; command and daemon may be "
-				"of different versions");
-	else if (json_object_get(json_object_get(args, "args"), "package"))
+	if (json_object_get(json_object_get(args, "args"), "package"))
 		ipc_reply_result(request, json_pack(
 			"{s:b,s:[{s:s,s:s,s:s,s:n,s:s}],s:s}", "preview", 1, "effects", "package",
 			"p1", "action", "halt", "from", "n1", "to", "why", "as asked", "message",

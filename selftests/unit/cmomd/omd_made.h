@@ -13,7 +13,6 @@
  * @down: number of the package that is down; 0: none
  * @hung: number of the node whose cmclconfd does not answer; 0: none
  * @elsewhere: cmcld runs on the other nodes; @joining: n1 is no member
- * @knows: this cmcld has previews
  * @asked: for the status; @gathered: node-calls that came; @changes: requests that change
  *	something, the last one of which is @op with @args
  */
@@ -23,7 +22,6 @@ struct fakes {
 	int hung;
 	bool elsewhere;
 	bool joining;
-	bool knows;
 	int asked;
 	int gathered;
 	int changes;

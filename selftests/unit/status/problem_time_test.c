@@ -40,8 +40,6 @@ static void only_a_recent_delay_of_the_timer_is_listed(void **state)
 {
 	assert_string_equal(with_recent_delay(json_integer(60)), "timer_late");
 	assert_string_equal(with_recent_delay(json_integer(0)), "");
-	/* Release 0.5 reports only the maximum. */
-	assert_string_equal(with_recent_delay(NULL), "timer_late");
 }
 
 static void a_certificate_is_listed_from_30_days_before_its_end(void **state)

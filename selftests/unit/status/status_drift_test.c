@@ -105,18 +105,6 @@ static void unit_on_one_node_differs(void **state)
 	assert_string_equal(base_json_text(drift, "command"), "");
 }
 
-static void earlier_release_reports_only_scripts(void **state)
-{
-	file_add(own, UNIT, "unit", 1, 1);
-	file_add(own, "/opt/a", "same", 1, 1);
-	file_add(model, "/opt/a", "same", 2, 2);
-	json_object_del(findings_of(model), "details");
-	assert_null(compare());
-	file_add(own, "/opt/a", "other", 1, 1);
-	assert_non_null(compare());
-	assert_string_equal(base_json_text(drift, "command"), "");
-}
-
 static void number_of_an_account_differs(void **state)
 {
 	json_object_set_new(findings_of(own), "accounts", json_pack("{s:i}", "user web", 7));
@@ -134,7 +122,6 @@ int main(void)
 		TEST(no_direction_is_guessed),
 		TEST(newer_file_of_the_standby_is_not_overwritten),
 		TEST(unit_on_one_node_differs),
-		TEST(earlier_release_reports_only_scripts),
 		TEST(number_of_an_account_differs),
 	};
 

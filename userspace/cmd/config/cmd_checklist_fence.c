@@ -44,8 +44,7 @@ static bool is_ready_for_tie(const struct subject *node)
 		    !(base_json_is(peer, "status", "up") && has_working_device(peer)))
 			return false;
 	}
-	return cluster->node_count == POWER_NODES_MAX &&
-	       !base_json_flag(fencing_of(node->status), "module_too_old");
+	return cluster->node_count == POWER_NODES_MAX;
 }
 
 enum mark checklist_power_tie(const struct subject *node)

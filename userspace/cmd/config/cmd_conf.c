@@ -325,11 +325,7 @@ static int print_lun_faults(const struct cmd_conf *run, const json_t *lun)
 	const char *fault = json_string_value(json_object_get(lun, "fault")), *node;
 	bool fails = run->cluster_file || !(run->applying || run->package_files || run->tape_file);
 	json_t *item;
-	size_t i;
 
-	json_array_foreach(json_object_get(lun, "earlier"), i, item)
-		fprintf(stderr, "node %s: warning: it runs an earlier release, so only cmviewcl -v "
-			"shows whether its lock LUN is shared\n", json_string_value(item));
 	json_object_foreach(json_object_get(lun, "failed"), node, item)
 		fprintf(stderr, "node %s: warning: its lock LUN was not compared with the others: "
 			"%s\n", node, json_string_value(item));

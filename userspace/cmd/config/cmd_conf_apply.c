@@ -232,7 +232,7 @@ static int install_all(struct cmd_conf *run, struct cmd_changes *changes)
 {
 	if (run->running && !changes->offline)
 		return install_in_steps(run, changes);
-	/* A cmcld may start meanwhile; and a cmclconfd of the first release does not say. */
+	/* A cmcld may start meanwhile. */
 	if (run->old && conf_step_kinds(run->old, run->conf))
 		changes->offline = true;
 	return install(run, changes, true);

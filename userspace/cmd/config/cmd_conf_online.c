@@ -103,7 +103,7 @@ static bool place_check(const struct cmd_conf *run, const json_t *status, struct
 	if (defines(run->stored, place))
 		return false;
 	if (!answer)
-		why = "the node runs an earlier release, or does not answer";
+		why = "the node does not answer";
 	else if (base_json_is(answer, "state", "down"))
 		why = "the package is starting, halting or has failed; see cmviewcl";
 	else if (base_json_is(answer, "state", "refused") || base_json_is(answer, "state", "stuck"))

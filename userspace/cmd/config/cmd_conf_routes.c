@@ -97,11 +97,6 @@ static int answer_read(const struct cmd_conf *run, const json_t *answer)
 			base_json_text(answer, "error"));
 		return CMD_FAILED;
 	}
-	if (!base_json_flag(facts, "routes")) {
-		fprintf(stderr, "node %s: error: it runs an earlier release, whose heartbeats "
-			"cannot cross a router; upgrade it\n", name);
-		return CMD_FAILED;
-	}
 	walk_node(&walk);
 	return walk.failed ? CMD_FAILED : CMD_OK;
 }

@@ -49,7 +49,7 @@ static void collect(const struct examination *exam, const char *node)
 			      "a harmful one goes unnoticed\n%s", silent ?
 			      "make sure that it runs, is reachable, and has "
 			      "tocsin-cmclconfd.socket started" :
-			      "start tocsin-cmclconfd.socket there, or upgrade Tocsin there");
+			      "start tocsin-cmclconfd.socket there");
 		return;
 	}
 	json_object_set_new(facts, "ahead_s", json_integer(there > after ? there - after :

@@ -198,12 +198,6 @@ static bool differs(const json_t *a, const json_t *b, const char *member)
 	return json_string_length(a) && json_string_length(b) && !json_equal(a, b);
 }
 
-static const char *release_of(const json_t *facts)
-{
-	return view_is(facts, "version", TOCSIN_VERSION_EARLY) ? TOCSIN_VERSION_EARLY_NAME :
-	       view_text(facts, "version");
-}
-
 static void judge_drift(const struct examination *exam, const char *node, const json_t *facts)
 {
 	void *iter = json_object_iter(exam->nodes);
@@ -215,7 +209,7 @@ static void judge_drift(const struct examination *exam, const char *node, const 
 	if (differs(facts, there, "version"))
 		examine_found(exam, node, "it has Tocsin %s, and %s has %s\nrequests that need the "
 			      "newer version are refused\nfinish the upgrade",
-			      release_of(facts), first, release_of(there));
+			      view_text(facts, "version"), first, view_text(there, "version"));
 	if (llabs(base_json_int(facts, "ahead_s")) > 1)
 		examine_found(exam, node, "its clock differs from this node's by %+lld s\n"
 			      "applications see time jump at a failover\nsynchronise the clocks, "

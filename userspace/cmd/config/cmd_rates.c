@@ -47,7 +47,7 @@ static void rounds_save(json_t *rounds)
 	free(text);
 }
 
-/* Takes over @names. The round lacks the nodes that do not answer, or run release 0.5. */
+/* Takes over @names. The round lacks the nodes that do not answer. */
 static void round_add(json_t *rounds, json_t *names)
 {
 	json_auto_t *args = utf8_pack("{s:o}", "nodes", names), *reply = NULL;

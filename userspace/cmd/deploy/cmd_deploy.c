@@ -21,7 +21,7 @@ const char deploy_node_inspect[] =
 	"[ \"${own%%.*}\" = \"$name\" ] ||\n"
 	"  fail \"its host name is $own; use that, or run there: hostnamectl hostname $name\"\n"
 	"command -v cmquerycl >/dev/null ||\n"
-	"  fail 'the package tocsin is not installed, or is of an earlier release'\n"
+	"  fail 'the package tocsin is not installed'\n"
 	"[ -n \"$replace\" ] || [ ! -e /etc/tocsin/cmclconfig ] ||\n"
 	"  fail 'it is in a cluster already: cmruncl starts it, cmdeleteconf removes it'\n"
 	"[ ! -e /etc/tocsin/key ] ||\n"

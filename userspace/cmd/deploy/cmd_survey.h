@@ -57,17 +57,13 @@ int survey_probe(struct survey *survey);
 void survey_subnets_choose(struct survey *survey);
 int survey_routes_choose(const struct survey *survey);
 
-/*
- * One node's probes. The same walk makes the request (@targets) and reads the @answers.
- * @routes: the node's release knows targets behind a router
- */
+/* One node's probes. The same walk makes the request (@targets) and reads the @answers. */
 struct survey_walk {
 	const struct survey *survey;
 	void *arg;
 	json_t *targets;
 	const json_t *answers;
 	size_t next;
-	bool routes;
 };
 
 typedef void survey_walker(struct survey_walk *walk, const char *node);

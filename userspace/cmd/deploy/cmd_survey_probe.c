@@ -149,16 +149,13 @@ static int probe_batch(const struct survey *survey, size_t first, survey_walker 
 		const json_t *facts = json_object_get(answer, "facts");
 		struct survey_walk walk = {
 			.survey = survey, .arg = arg, .answers = json_object_get(facts, "answers"),
-			.routes = base_json_flag(facts, "routes"),
 		};
 
 		if (walk.answers)
 			walker(&walk, view_text(answer, "name"));
 		else
 			code = cmd_error("node %s cannot probe: %s; -w none does without",
-					 view_text(answer, "name"),
-					 facts ? "an earlier release of cmclconfd runs here" :
-					 view_text(answer, "error"));
+					 view_text(answer, "name"), view_text(answer, "error"));
 	}
 	json_decref(result);
 	return code;

@@ -110,9 +110,6 @@ static json_t *objection(struct survey_walk *walk, const struct survey_address *
 	const json_t *answer = json_array_get(walk->answers, walk->next++);
 	const char *node = view_text(own->node, "name"), *link = view_text(own->interface, "name");
 
-	if (!walk->routes)
-		return utf8_sprintf("%s runs an earlier release, whose heartbeats cannot cross a "
-				    "router", node);
 	if (json_object_get(answer, "detour"))
 		return utf8_sprintf("the route from %s (%s) to %s leaves through %s", node, link,
 				    view_text(other->item, "address"), view_text(answer, "detour"));

@@ -24,10 +24,7 @@ json_t *drill_call(struct drill *drill, const char *node, const char *op, json_t
 
 	if (!err)
 		return json_incref(reply);
-	if (node && err == -EOPNOTSUPP)
-		base_str_print(drill->error, sizeof(drill->error),
-			       "the node runs an earlier release; upgrade it first");
-	else if (json_is_string(reply))
+	if (json_is_string(reply))
 		base_str_print(drill->error, sizeof(drill->error), "%s", json_string_value(reply));
 	else
 		base_str_print(drill->error, sizeof(drill->error),

@@ -13,7 +13,6 @@
 #define SCRIPT		CONF_DIR_LIBEXEC "/drill-node"
 #define SCRIPT_S	180
 #define START_S		10
-#define UNKNOWN_VERB	2
 
 static void service_add(const struct conf *conf, const struct conf_package *package, u8 index,
 			json_t *facts)
@@ -121,9 +120,7 @@ static int script_run(struct remote_node *node, const json_t *words, FILE *out)
 		argv[i] = (char *)json_string_value(json_array_get(words, i));
 	code = remote_run(node, &(struct remote_run){ argv, SCRIPT_S, output_take, out });
 	free(argv);
-	if (code == UNKNOWN_VERB)
-		base_str_print(node->error, sizeof(node->error), "it runs an earlier release");
-	else if (code > 0)
+	if (code > 0)
 		base_str_print(node->error, sizeof(node->error), SCRIPT " exited with %d", code);
 	return code;
 }

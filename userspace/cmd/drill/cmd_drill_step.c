@@ -296,18 +296,12 @@ static bool kill_service(struct drill *drill, const char *node)
 		drill_set(drill->step, "note", "nothing was killed: its cgroups have no daemon");
 		return false;
 	}
-	if (main_only && !drill_fact_first(found, "main")) {
-		drill_set(drill->step, "result", "skipped");
-		drill_set(drill->step, "note", "nothing was killed: %s runs an earlier release",
-			  node);
-		return false;
-	}
 	if (!drill_watch(drill) || (resets && !reset_prepare(drill, node)))
 		return false;
 	if (!packages_attend(drill, node, limit_s) && !drill->reset) {
 		drill_set(drill->step, "result", "skipped");
 		drill_set(drill->step, "note", "nothing was killed: a failed halt could reset %s, "
-			  "which runs an earlier release or does not answer", node);
+			  "which does not answer", node);
 		return false;
 	}
 	drill_mark(drill, resets ? "reset" : "kill", node, name, limit_s);

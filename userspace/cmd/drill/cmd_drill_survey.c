@@ -154,8 +154,7 @@ void drill_survey_judge(struct drill *drill)
 		drill_set(drill_warn(&usage, "unchecked", node, "The files and sockets of the "
 				     "services on %s were not checked (%s).", node,
 				     json_string_value(item)),
-			  "remedy", "Repeat the drill when %s answers, and runs this release.",
-			  node);
+			  "remedy", "Repeat the drill when %s answers.", node);
 	json_array_foreach(drill->steps, at, item)
 		if (base_json_flag(item, "survived"))
 			survivor_warn(&usage, view_text(item, "service"));

@@ -317,7 +317,7 @@ int cluster_start_node(const char *node)
 
 		json_decref(status);
 		if (answers) {
-			/* It may run already, and wait; older ones do not know this. */
+			/* It may run already, and wait. */
 			ask(node, "join", &status);
 			json_decref(status);
 			cmd_progress_end();

@@ -68,7 +68,7 @@ json_t *cluster_ask(const char *node, const char *op, json_t *args);
 
 /**
  * cluster_preview - print what a request to a node's cmcld would do; nothing is done
- * An earlier release of cmcld refuses it. Arguments and result as cluster_remote_call().
+ * Arguments and result as cluster_remote_call().
  */
 int cluster_preview(const char *node, const char *op, json_t *args);
 /* Print the result of a request "preview". */

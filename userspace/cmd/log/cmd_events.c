@@ -52,8 +52,8 @@ static int ask_nodes(const char *op, json_t *args, json_t **nodes)
 	*nodes = json_incref(json_object_get(result, "nodes"));
 	json_decref(result);
 	if (!code && !*nodes)
-		code = cmd_error("unexpected answer from cmclconfd; is it from an earlier release? "
-				 "See systemctl status tocsin-cmclconfd");
+		code = cmd_error("unexpected answer from cmclconfd; "
+				 "see systemctl status tocsin-cmclconfd");
 	if (!code)
 		code = all_answer(wanted, *nodes);
 	if (code) {

@@ -50,14 +50,7 @@ static void laggards_tell(const json_t *nodes, const char *removed)
 		const char *name = base_json_text(node, "name");
 		const char *error = base_json_text_or(node, "error", NULL);
 
-		if (base_json_flag(node, "earlier") && removed)
-			cmd_error("warning: node %s runs an earlier release, and keeps its own "
-				  "tokens until it is upgraded; run cmom token remove %s there",
-				  name, removed);
-		else if (base_json_flag(node, "earlier"))
-			cmd_error("warning: node %s runs an earlier release, and has only its own "
-				  "tokens until it is upgraded", name);
-		else if (error && removed)
+		if (error && removed)
 			cmd_error("warning: node %s may accept %s's tokens until it reaches "
 				  "another node: %s", name, removed, error);
 		else if (error)
@@ -96,7 +89,7 @@ static bool is_user(const struct token_entry *entries, int count, const char *us
 	return false;
 }
 
-/* Tokens of an earlier release stay on their node, and must not be overlooked there. */
+/* Names the tokens that hold on one other node only (token.h), lest they be overlooked. */
 static void strangers_tell(const json_t *nodes, const struct token_entry *entries, int count)
 {
 	char user[TOKEN_USER_MAX];

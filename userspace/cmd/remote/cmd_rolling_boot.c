@@ -113,7 +113,6 @@ static int reboot_ask(struct rolling *rolling, struct remote_node *node)
 	       CMD_OK;
 }
 
-/* A node of release 0.5 ignores the argument, and reports no such kernel. */
 int rolling_kernel_check(json_t *record, const char *node)
 {
 	json_auto_t *facts = NULL;

@@ -66,8 +66,8 @@ static int silence_judge(struct remote_node *node, bool lead)
 
 	node->chosen = false;
 	if (base_json_is(entry, "status", "up"))
-		return cmd_error("node %s: %s; a rolling run needs the answer of each member, and "
-				 "release 0.4 or later there", node->name, node->error);
+		return cmd_error("node %s: %s; a rolling run needs the answer of each member",
+				 node->name, node->error);
 	cmd_error("warning: node %s: %s", node->name, node->error);
 	return CMD_OK;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What the commands that halt and start nodes ask of this node's cmclconfd. All of it is
- * skipped in silence where cmclconfd does not answer, or is of an earlier release.
+ * skipped in silence where cmclconfd does not answer.
  */
 #ifndef TOCSIN_CMD_HALTED_H
 #define TOCSIN_CMD_HALTED_H

@@ -64,11 +64,6 @@ int cmd_package_check(const char *package, const char *node, const char *uncheck
 	call.args = utf8_pack("{s:s}", "package", package);
 	error = cluster_request(node, "cmclconfd", &call, &reply);
 	cmd_progress_end();
-	if (error == -EOPNOTSUPP) {
-		cmd_error("warning: %s runs an earlier release, and cannot check %s", node,
-			  package);
-		return CMD_OK;
-	}
 	if (error == -EACCES)
 		return cmd_error("%s could not be checked on %s: %s", package, node,
 				 json_string_value(reply) ?: strerror(-error));

@@ -46,9 +46,6 @@ static int copy_check_agent(const char *name, const char *node)
 	if (cluster_remote_call(node, "status", NULL, &status))
 		return CMD_FAILED;
 	package = view_find(status, "packages", name);
-	if (!json_object_get(package, "replica_agent"))
-		return cmd_error("%s runs an earlier release, which has no --copy; upgrade it "
-				 "first", node);
 	if (!view_is(package, "replica_agent", COPY_AGENT))
 		return cmd_error("only " COPY_AGENT " copies a replica on request, and %s has the "
 				 "agent %s", name, view_text(package, "replica_agent"));

@@ -120,9 +120,6 @@ static int ask_nodes(struct query *query)
 		else if (json_array_size(json_object_get(facts, "late")))
 			code = cmd_error("node %s: its kernel does not report its tape drives: one "
 					 "may hang; see dmesg there", node);
-		else if (!json_object_get(facts, "tapes"))
-			code = cmd_error("node %s has an earlier release, which does not look for "
-					 "tape drives", node);
 		else if (take_node(query, node, json_object_get(facts, "tapes")))
 			code = CMD_FAILED;
 	}

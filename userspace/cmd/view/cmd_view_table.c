@@ -10,11 +10,6 @@
 
 static const char unowned[] = "unowned";
 
-static bool has_owner(const json_t *package)
-{
-	return json_is_string(json_object_get(package, "node"));
-}
-
 /* "unknown" when only the configuration is known. */
 static const char *owner_of(const json_t *package)
 {
@@ -111,14 +106,6 @@ static void print_node(FILE *out, const json_t *status, const json_t *node,
 
 /* ---- a package ---- */
 
-/* An older cmcld does not tell the status. */
-static const char *address_status(const json_t *package, const json_t *address)
-{
-	if (json_object_get(address, "status"))
-		return view_text(address, "status");
-	return has_owner(package) ? "up" : "down";
-}
-
 static void print_services(FILE *out, const json_t *package)
 {
 	const json_t *item;
@@ -161,7 +148,7 @@ static void print_addresses(FILE *out, const json_t *package)
 
 	json_array_foreach(json_object_get(package, "addresses"), at, item)
 		fprintf(out, "      %-10s %-10s %-14s %-10s %s\n", "Address",
-			address_status(package, item), "-", "-", view_text(item, "address"));
+			view_text(item, "status"), "-", "-", view_text(item, "address"));
 }
 
 static const char *storage_label(const json_t *item)
@@ -269,9 +256,8 @@ static void print_why(FILE *out, const json_t *package, const struct view_filter
 	if (json_object_get(package, "error") && filter->verbose)
 		fprintf(out, "      Error on %s: %s\n", view_text(package, "error_node"),
 			view_text(package, "error"));
-	/* A cmcld of an earlier release knows the reason only. */
-	if (why || reason)
-		print_note(out, package, filter, head, reason ? reason : why, why ? why : reason);
+	if (why)
+		print_note(out, package, filter, head, reason ?: why, why);
 	if (json_object_get(package, "waits") && (!filter->piped || filter->verbose))
 		fprintf(out, "      Waits: %s\n", view_text(package, "waits"));
 }

@@ -163,7 +163,7 @@ int view_watch(unsigned int seconds, void (*print)(FILE *out, json_t *status, vo
 			json_decref(reply);
 			close(watch.watch_fd);
 		}
-		/* It is gone, or an older one that has no "watch": by the clock alone. */
+		/* cmcld is gone: renew by the clock alone. */
 		if (error != -EPIPE && !renew(&watch))
 			error = -EPIPE;
 		if (error != -EPIPE)

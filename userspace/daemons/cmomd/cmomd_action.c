@@ -272,8 +272,6 @@ static json_t *args_of(const struct work *work, const json_t *body)
 		json_object_set_new(args, "node", utf8_string(work->name));
 	if (work->action->enable >= 0)
 		json_object_set_new(args, "enable", json_boolean(work->action->enable));
-	/* An operation of its own: a cmcld of an earlier release would overlook an argument,
-	 * and carry the request out. */
 	if (work->preview && !work->action->command)
 		return utf8_pack("{s:s,s:o}", "op", work->action->op, "args", args);
 	return args;

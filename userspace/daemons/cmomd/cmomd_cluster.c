@@ -70,7 +70,7 @@ static void version_list(const struct omd_view *view, json_t *items)
 	size_t i;
 
 	json_array_foreach(json_object_get(view->status, "nodes"), i, node) {
-		json_auto_t *versions = reports_versions(view->reports, view->status, node);
+		json_auto_t *versions = reports_versions(view->reports, node);
 
 		if (base_json_is(node, "state", "running") &&
 		    !reports_get(view->reports, base_json_text(node, "name"), "cmclconfd"))

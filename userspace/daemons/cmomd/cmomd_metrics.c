@@ -57,7 +57,7 @@ static void nodes(struct expose *out, const struct omd_view *view)
 	expose_family(out, EXPOSE_INFO, "tocsin_node_version", NULL,
 		      "The release that each node runs; for this node also another installed one.");
 	json_array_foreach(list, i, node) {
-		json_auto_t *versions = reports_versions(view->reports, view->status, node);
+		json_auto_t *versions = reports_versions(view->reports, node);
 		const struct expose_label labels[] = {
 			{ "node", base_json_text(node, "name") },
 			{ "version", base_json_text(versions, "version") },

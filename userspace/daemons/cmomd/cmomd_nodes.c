@@ -9,7 +9,7 @@ static const struct omd_field configuration_fields[] = {
 	{ "generation", "integer", "0: it has none" },
 	{ "cluster", "string", "name of its cluster" },
 	{ "cluster_id", "string", "number of that cluster" },
-	{ "version", "string", "release of Tocsin; those up to 0.3 all say 0.1" },
+	{ "version", "string", "release of Tocsin" },
 	{ "cmcld", "boolean", "cmcld runs there" },
 	{ "staged", "integer", "generation of a change that is not finished" },
 	{ "kernel", "string", "release of the kernel" },

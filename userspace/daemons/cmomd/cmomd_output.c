@@ -25,9 +25,8 @@ static void on_view(void *arg, const struct omd_view *view)
 			json_array_append_new(nodes, utf8_pack("{s:s,s:O}", "name", name, "events",
 							       lines));
 		else
-			json_array_append_new(missing, utf8_pack(
-				"{s:s,s:o}", "node", name, "why",
-				output_failure(answer->error, answer->why)));
+			json_array_append_new(missing, utf8_pack("{s:s,s:s}", "node", name,
+								 "why", answer->why));
 		cut |= base_json_flag(answer->value, "cut");
 	}
 	omd_reply_json(arg, 200, utf8_pack("{s:s,s:o,s:b,s:O}", "package", argument(arg, "package"),

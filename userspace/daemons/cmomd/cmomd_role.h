@@ -1,9 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * What callers may do, by the roles of the configuration.  cmcld judges as well what it is
- * asked; one of an earlier release takes all for root's, so that nothing goes there that is
- * not allowed.  In the loop only.
- */
+/* What callers may do, by the roles of the configuration. cmcld checks too. In the loop only. */
 #ifndef CMOMD_ROLE_H
 #define CMOMD_ROLE_H
 

@@ -184,9 +184,3 @@ json_t *output_merge(const json_t *nodes)
 	free(entries);
 	return merged;
 }
-
-json_t *output_failure(int error, const char *why)
-{
-	return utf8_string(error != -EOPNOTSUPP ? why : "it runs a release before 0.6; read the "
-			   "package's log in /var/log/tocsin there");
-}

@@ -46,7 +46,4 @@ json_t *output_log_lines(const struct output_log *log);
  */
 json_t *output_merge(const json_t *nodes);
 
-/* Why a node has not answered the request. @error: -errno, with its text @why. A new string. */
-json_t *output_failure(int error, const char *why);
-
 #endif

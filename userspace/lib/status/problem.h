@@ -53,7 +53,7 @@ enum problem_takeover {
 
 /**
  * problem_list - find all problems
- * @status: the status document of this node, of any release, or made from the configuration
+ * @status: the status document of this node, or one made from the configuration
  * @reports: what the nodes say of themselves (reports.h); may be NULL or incomplete
  *
  * If this node is no member, the status of a member in @reports is judged instead.

@@ -151,10 +151,6 @@ static void obstacle_print(const struct problem_search *search, char why[TEXT_MA
 			base_str_print(why, TEXT_MAX, "%s has no FENCE_AGENT", name);
 		else if (is_unusable(search, name))
 			base_str_print(why, TEXT_MAX, "no fence device of %s can be used", name);
-		else if (base_json_flag(fencing_of(problem_status_of(search, name)),
-					"module_too_old"))
-			base_str_print(why, TEXT_MAX, "%s has loaded the kernel module of an "
-				       "earlier release, until its next reboot", name);
 	}
 }
 

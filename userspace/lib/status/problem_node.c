@@ -128,9 +128,7 @@ static void find_own(const struct problem_search *search, const char *name, cons
 {
 	const json_t *self = base_json_named(json_object_get(status, "nodes"), name);
 	const json_t *heartbeat = json_object_get(status, "heartbeat");
-	json_int_t late_ns = json_integer_value(
-		json_object_get(heartbeat, "check_late_recent_ns") ?:
-		json_object_get(heartbeat, "check_late_max_ns"));
+	json_int_t late_ns = base_json_int(heartbeat, "check_late_recent_ns");
 	json_int_t margin_ns = base_json_int(heartbeat, "toc_margin_ns");
 	const char *obstacle = base_json_text(json_object_get(status, "isolation"), "obstacle");
 	char why[TEXT_MAX];
@@ -231,15 +229,6 @@ static bool is_end_of_lost_path(const struct problem_search *search, const json_
 	return false;
 }
 
-/* An earlier cmcld knows only the other nodes' interfaces that carry heartbeats. */
-static const json_t *best_known(const json_t *link, const json_t *self)
-{
-	const json_t *theirs = base_json_find(json_object_get(self, "interfaces"), "address",
-					      base_json_text(link, "address"));
-
-	return theirs && base_json_is(link, "status", "unknown") ? theirs : link;
-}
-
 /* Return: NULL if the fault may lie in the cable. */
 static const char *interface_remedy(const char *why)
 {
@@ -275,17 +264,14 @@ static void add_interface(const struct problem_search *search, const char *node,
 		    .remedy = interface_remedy(why));
 }
 
-static void find_interfaces(const struct problem_search *search, const json_t *node,
-			    const json_t *status)
+static void find_interfaces(const struct problem_search *search, const json_t *node)
 {
-	const json_t *self = base_json_named(json_object_get(status, "nodes"), name_of(node));
 	json_auto_t *listed = json_object();
 	const json_t *link;
 	size_t at;
 
 	/* An interface is in the status once for each of its addresses. */
 	json_array_foreach(json_object_get(node, "interfaces"), at, link) {
-		link = best_known(link, self);
 		if (json_object_get(listed, name_of(link)))
 			continue;
 		if (!json_object_get(link, "why") &&
@@ -352,7 +338,7 @@ void problem_find_nodes(const struct problem_search *search)
 			continue;
 		find_own(search, name_of(node), status);
 		find_monitors(search, node);
-		find_interfaces(search, node, status);
+		find_interfaces(search, node);
 		find_ports(search, node, "interfaces");
 		find_ports(search, node, "standbys");
 		find_routes(search, node);

@@ -34,23 +34,18 @@ static bool takes_packages(const struct problem_search *search, const char *name
 
 /* ---- why it is down ---- */
 
-/* The causes that are no fault. Releases up to c6d6d4b send only "reason", in these words. */
-static const char *orderly_cause(const json_t *package)
+/* Was it halted for a cause that is no fault? */
+static bool is_orderly(const json_t *package)
 {
-	static const char *const orderly[][2] = {
-		{ "none", "none" }, { "cluster_start", "cluster started" },
-		{ "administrator", "administrator" }, { "node_halt", "node is being halted" },
-		{ "cluster_halt", "cluster is being halted" }, { "failback", "failback" },
-		{ "reconfigured", "its type or its nodes were changed" },
-		{ "node_standby", "standby" },
+	static const char *const orderly[] = {
+		"none", "cluster_start", "administrator", "node_halt", "cluster_halt", "failback",
+		"reconfigured", "node_standby",
 	};
-	bool has_cause = json_object_get(package, "cause");
 
 	for (size_t i = 0; i < sizeof(orderly) / sizeof(orderly[0]); i++)
-		if (has_cause ? base_json_is(package, "cause", orderly[i][0]) :
-				base_json_is(package, "reason", orderly[i][1]))
-			return orderly[i][0];
-	return NULL;
+		if (base_json_is(package, "cause", orderly[i]))
+			return true;
+	return false;
 }
 
 /* Return: what it does, to follow "is"; NULL: it is at rest. */
@@ -103,7 +98,7 @@ static bool any_changes(const struct problem_search *search)
 static bool is_cluster_halt(const json_t *package)
 {
 	return base_json_is(package, "status", "down") &&
-	       !strcmp(orderly_cause(package) ?: "", "cluster_halt");
+	       base_json_is(package, "cause", "cluster_halt");
 }
 
 /* It should run and does not, but only for the moment. */
@@ -128,7 +123,7 @@ static const char *obstacle_of(const json_t *package, char why[TEXT_MAX])
 	const char *waits = base_json_is(package, "next", "retry") ? "" :
 			    base_json_text(package, "waits");
 	bool fault = base_json_is(package, "state", "failed") ||
-		     (json_object_get(package, "reason") && !orderly_cause(package));
+		     (json_object_get(package, "reason") && !is_orderly(package));
 	const char *cause = fault || !*waits ? base_json_text(package, "why") : "";
 
 	base_str_print(why, TEXT_MAX, "%s%s%s", cause, *cause && *waits ? "; " : "", waits);
@@ -185,7 +180,7 @@ static const char *fault_before_halt(const struct problem_search *search, const 
 static void find_halted(const struct problem_search *search, const json_t *package)
 {
 	const char *name = name_of(package), *fault = fault_before_halt(search, package);
-	bool orderly = orderly_cause(package) && !base_json_is(package, "state", "failed");
+	bool orderly = is_orderly(package) && !base_json_is(package, "state", "failed");
 	bool wanted = base_json_flag(package, "auto_run") ||
 		      base_json_is(package, "status", "start_wait");
 	char why[TEXT_MAX];

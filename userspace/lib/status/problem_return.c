@@ -14,7 +14,7 @@ static const json_t *conflict_in(const json_t *status, const char *name)
 	return json_object_get(base_json_named(json_object_get(status, "nodes"), name), "kept_out");
 }
 
-/* Members of an earlier release do not know of it, but the node itself does. */
+/* Return: the conflict that keeps node @name from joining, or NULL. */
 const json_t *problem_kept_out(const struct problem_search *search, const char *name)
 {
 	return conflict_in(search->status, name) ?: conflict_in(search->own, name);

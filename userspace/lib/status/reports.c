@@ -88,7 +88,7 @@ json_t *reports_member(const json_t *reports, const json_t *status)
 	return NULL;
 }
 
-json_t *reports_versions(const json_t *reports, const json_t *status, const json_t *node)
+json_t *reports_versions(const json_t *reports, const json_t *node)
 {
 	const char *name = base_json_text(node, "name"), *other;
 	const char *runs = base_json_text_or(node, "version", NULL);
@@ -98,15 +98,12 @@ json_t *reports_versions(const json_t *reports, const json_t *status, const json
 
 	if (!runs && !base_json_is(node, "state", "running"))
 		return json_object();
-	/* A cmcld before 0.4 tells no version, not even its own. A newer member knows it. */
+	/* This node lacks the version of a member with which it has had no session. */
 	json_object_foreach((json_t *)reports, other, answers) {
 		const json_t *nodes = json_object_get(json_object_get(answers, "cmcld"), "nodes");
 
 		runs = runs ?: base_json_text_or(base_json_named(nodes, name), "version", NULL);
 	}
-	if (!runs && installed &&
-	    (base_json_is(status, "self", name) || reports_get(reports, name, "cmcld")))
-		runs = TOCSIN_VERSION_EARLY_NAME;
 	return utf8_pack("{s:s*, s:s*}", "version", runs, "installed_version",
 			 runs && installed && strcmp(runs, installed) ? installed : NULL);
 }

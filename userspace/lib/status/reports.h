@@ -55,8 +55,8 @@ json_t *reports_get(const json_t *reports, const char *node, const char *daemon)
 /* The status that a member has reported, or NULL. @status: this node's, which is no member. */
 json_t *reports_member(const json_t *reports, const json_t *status);
 
-/* Return: a new object with "version" and "installed_version" of @node of @status, if known. */
-json_t *reports_versions(const json_t *reports, const json_t *status, const json_t *node);
+/* Return: a new object with "version" and "installed_version" of a status's @node, if known. */
+json_t *reports_versions(const json_t *reports, const json_t *node);
 
 /* Has every node of @status reported that its cmcld does not run? */
 bool reports_all_halted(const json_t *reports, const json_t *status);

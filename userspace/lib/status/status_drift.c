@@ -10,7 +10,7 @@
 /* Leaves room for the rest of a remedy. */
 #define PATHS_MAX	600
 
-/* @scripts: digests by path; @details: by path; NULL from a release that compares only scripts */
+/* @scripts: digests by path; @details: by path; both NULL if the node has no findings */
 struct side {
 	const char *node;
 	json_t *scripts, *details;

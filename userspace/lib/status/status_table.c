@@ -39,7 +39,7 @@ const struct status_object status_quorum_server = { "quorum_server", FIELDS(
 	      "`unknown`."),
 	REFUSAL,
 	FIELD("address", STRING, "The address at which it is reached."),
-	FIELD("version", STRING, "Its release. Those up to 0.3 all say `0.1`."),
+	FIELD("version", STRING, "Its release."),
 	FIELD("why", STRING, "Why it is down."),
 	FIELD("arbiter", BOOLEAN, "The current membership relies on it to break a tie."),
 	FIELD("address_down", STRING | OPTIONAL,
@@ -61,9 +61,7 @@ static const struct status_object lock_lun = { "lock_lun", FIELDS(
 
 static const struct status_object fencing = { "fencing", FIELDS(
 	FIELD("policy", STRING, "FENCE_POLICY: `takeover`, `required` or `ties`."),
-	FIELD("arbiter", BOOLEAN, "The current membership relies on power to break a tie."),
-	FIELD("module_too_old", BOOLEAN | OPTIONAL,
-	      "The loaded kernel module of the answering node cannot break a tie by power.")
+	FIELD("arbiter", BOOLEAN, "The current membership relies on power to break a tie.")
 ) };
 
 const struct status_object status_cluster = { "cluster", FIELDS(
@@ -480,7 +478,7 @@ static const struct status_object heartbeat = { "heartbeat", FIELDS(
 	FIELD("late_max_ns", INTEGER, "The longest delay of the heartbeat timer."),
 	FIELD("check_late_max_ns", INTEGER, "The longest delay of a check of the safety timer."),
 	FIELD("check_late_recent_ns", INTEGER | OPTIONAL,
-	      "The same, but a delay counts for only 24 to 48 hours. Missing before release 0.6."),
+	      "The same, but a delay counts for only 24 to 48 hours."),
 	FIELD("toc_margin_ns", INTEGER, "TOC_MARGIN of the configuration."),
 	PART("late", LIST, late,
 	     "A histogram of the heartbeat timer's delay, without its trailing empty buckets."),

@@ -115,9 +115,6 @@ static json_t *args_for(const json_t *args, const char *node, u16 nodes)
 
 static json_t *answer_of(const struct clconfd_call *call)
 {
-	if (call->error && !strcmp(call->op, "output"))
-		return utf8_pack("{s:s,s:o}", "name", call->node, "error",
-				 output_failure(call->error, call->text));
 	if (call->error)
 		return utf8_pack("{s:s,s:s}", "name", call->node, "error", call->text);
 	json_object_set_new(call->result, "name", utf8_string(call->node));
