@@ -101,7 +101,6 @@ static void steps_are_classified(void **state)
 	};
 	struct conf *old = make(NULL, "123", "123", "");
 
-	assert_string_equal(conf_release_unknown(old), "QS_SMART_QUORUM");
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		struct conf *new = make(old, rows[i].nodes, rows[i].networks, rows[i].more);
 

@@ -14,7 +14,7 @@ static void trim(const char *who)
 		incident_trim(node[*who - '0'].record);
 }
 
-/* @archive: false for a node of release 0.5, which sends none */
+/* @archive: false for a record that release 0.5 has stored, which has none */
 static void fetch(int to, int from, bool archive)
 {
 	json_auto_t *views = incident_export(node[from].record, 0);

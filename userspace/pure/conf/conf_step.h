@@ -43,7 +43,7 @@ enum conf_step_kind {
 /* Changes that only members of a stable view take part in. */
 #define CONF_STEP_MEMBERSHIP (CONF_STEP_TIMING | CONF_STEP_NODES | CONF_STEP_PATHS | CONF_STEP_QS)
 
-/* The set of enum conf_step_kind. A cmcld of the first release takes over none of them. */
+/* The set of enum conf_step_kind. */
 u32 conf_step_kinds(const struct conf *old, const struct conf *new);
 /* The first of @kinds, which is not 0, for messages: "a change of the nodes". */
 const char *conf_step_name(u32 kinds);
@@ -56,9 +56,6 @@ void conf_paths_keep(struct conf *conf, const struct conf *old);
 
 /* The default of SAFETY_TIMEOUT. */
 u64 conf_safety_timeout_ns(u64 member_timeout_ns);
-
-/* A keyword of @conf that the first release cannot run, at least with its value; or NULL. */
-const char *conf_release_unknown(const struct conf *conf);
 
 /* Has @package, of the configuration before, another package_type in @new? */
 bool conf_step_retypes(const struct conf_package *package, const struct conf *new);

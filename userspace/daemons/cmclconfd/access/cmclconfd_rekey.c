@@ -28,17 +28,12 @@ struct rekey {
 
 static bool passed(struct rekey *rekey, const struct clconfd_call *call)
 {
-	const char *text = call->text;
-
-	if (call->error == -EOPNOTSUPP)
-		text = "its release is too old to support a change of the key; upgrade the node, "
-		       "then run cmhaltnode and cmrunnode";
 	if (call->error && rekey->begun)
 		ipc_job_fail(rekey->job, call->error, "the change of the key is not finished: node "
-			     "%s: %s; run cmkeygen -r again to finish it", call->node, text);
+			     "%s: %s; run cmkeygen -r again to finish it", call->node, call->text);
 	else if (call->error)
 		ipc_job_fail(rekey->job, call->error, "nothing was changed: node %s: %s",
-			     call->node, text);
+			     call->node, call->text);
 	return !call->error;
 }
 

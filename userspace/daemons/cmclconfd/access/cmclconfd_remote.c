@@ -104,10 +104,7 @@ static void run_send(struct ipc_job *job)
 	call.connect_ns = CONNECT_NS;
 	call.timeout_ns = timeout_of(job->args) + 5 * BASE_NS_PER_S;
 	clconfd_call_run(clconfd_of(job), &call);
-	if (call.error == -EOPNOTSUPP)
-		ipc_job_fail(job, call.error, "it runs an earlier release, which takes no files "
-			     "and commands; upgrade it, or use ssh");
-	else if (call.error)
+	if (call.error)
 		ipc_job_fail(job, call.error, "%s", call.text);
 	else
 		job->result = json_incref(call.result);

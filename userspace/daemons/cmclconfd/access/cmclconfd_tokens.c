@@ -159,10 +159,9 @@ static void run_share(struct ipc_job *job)
 		job->result = utf8_pack("{s:O}", "nodes", nodes);
 	for (struct clconfd_call *call = peers->call; call < peers->call + peers->count; call++) {
 		json_array_append_new(nodes, utf8_pack(
-			"{s:s,s:O*,s:o*,s:b}", "name", call->node,
+			"{s:s,s:O*,s:o*}", "name", call->node,
 			"users", json_object_get(call->result, "users"),
-			"error", call->error ? clconfd_text(call->text) : NULL,
-			"earlier", call->error == -EOPNOTSUPP));
+			"error", call->error ? clconfd_text(call->text) : NULL));
 		clconfd_call_clear(call);
 	}
 	free(peers);
@@ -237,8 +236,7 @@ static void turn(struct sharer *sharer)
 		base_log(BASE_LOG_WARNING, "Tokens are not in step with other nodes: %s", error);
 	base_str_copy(sharer->said, sizeof(sharer->said), err ? error : "");
 	for (unsigned int i = 0; i < count; i++) {
-		/* A node of an earlier release asks by itself when it is upgraded. */
-		if (!err && (!calls[i].error || calls[i].error == -EOPNOTSUPP))
+		if (!err && !calls[i].error)
 			utf8_object_set_new(sharer->done, calls[i].node, json_true());
 		clconfd_call_clear(&calls[i]);
 	}

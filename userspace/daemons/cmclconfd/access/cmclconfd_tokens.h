@@ -8,7 +8,7 @@
 /* "tokens" {} -> {shared, users}: this node's; {shared} -> {}: take in another node's. */
 void clconfd_tokens(struct ipc_request *request, json_t *args, void *arg);
 
-/* "share-tokens" -> {nodes: [{name, users, error, earlier}]}: exchange with all others now. */
+/* "share-tokens" -> {nodes: [{name, users, error}]}: exchange with all others now. */
 void clconfd_tokens_share(struct ipc_request *request, json_t *args, void *arg);
 
 /* A thread exchanges with each node after a start or a change, until that works. 0 or -errno. */

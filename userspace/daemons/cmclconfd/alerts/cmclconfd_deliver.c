@@ -224,7 +224,6 @@ void clconfd_alert_deliver(struct ipc_request *request, json_t *args, void *arg)
 			.arg = arg, .request = request, .args = args, .run = run_deliver });
 }
 
-/* An operation of its own, because 0.4 would take "alert-deliver" into a stopped server's queue. */
 void clconfd_alert_relay(struct ipc_request *request, json_t *args, void *arg)
 {
 	json_object_set_new(args, "relayed", json_true());

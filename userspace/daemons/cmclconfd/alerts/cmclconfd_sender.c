@@ -87,7 +87,7 @@ static bool has_no_member(struct clconfd_sender *sender)
 
 	answers = clconfd_sender_ask(sender, all, "alert-state", NULL);
 	json_object_foreach(answers, node, answer) {
-		if (json_is_null(answer) || base_json_flag(answer, "member"))
+		if (base_json_flag(answer, "member"))
 			return false;
 		json_array_append_new(nodes, utf8_string(node));
 		reports_put(reports, node, "cmclconfd", answer);

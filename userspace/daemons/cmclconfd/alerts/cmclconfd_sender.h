@@ -46,8 +46,7 @@ void clconfd_sender_call(const struct clconfd_sender *sender, struct clconfd_cal
 /**
  * clconfd_sender_ask - the same question to several nodes at once
  * @args: borrowed, or NULL
- * Return: a new object with each answer under its node's name, in the order of @nodes. A node
- * of an earlier release has null.
+ * Return: a new object with each answer under its node's name, in the order of @nodes.
  */
 json_t *clconfd_sender_ask(const struct clconfd_sender *sender, const json_t *nodes,
 			   const char *op, const json_t *args);

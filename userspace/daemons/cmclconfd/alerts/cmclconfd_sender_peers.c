@@ -39,9 +39,8 @@ json_t *clconfd_sender_ask(const struct clconfd_sender *sender, const json_t *no
 				    json_copy((json_t *)args));
 	clconfd_call_run_all(sender->daemon, calls, count);
 	for (unsigned int i = 0; i < count; i++) {
-		if (!calls[i].error || calls[i].error == -EOPNOTSUPP)
-			utf8_object_set_new(answers, calls[i].node,
-					    redact(NULL, calls[i].result) ?: json_null());
+		if (!calls[i].error)
+			utf8_object_set_new(answers, calls[i].node, redact(NULL, calls[i].result));
 		clconfd_call_clear(&calls[i]);
 	}
 	free(calls);

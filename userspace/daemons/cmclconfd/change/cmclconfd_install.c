@@ -48,22 +48,6 @@ static void send_pieces(struct clconfd_party *party)
 
 /* ---- check ---- */
 
-/* A check warns of a cmcld that is behind: the cluster may be halted before the change. */
-static void warn_behind(struct clconfd_party *party, unsigned int i)
-{
-	json_t *faults = json_object_get(party->call[i].result, "faults");
-	struct clconfd_call call;
-
-	if (!faults || !party->runs[i])
-		return;
-	clconfd_call_init(&call, party->conf, &party->conf->cluster.node[i]);
-	if (clconfd_running_check(party->job, &call, party->conf, party->kinds, NULL) ==
-	    -EOPNOTSUPP)
-		json_array_append_new(faults, utf8_pack("{s:s,s:s}", "severity", "warning", "text",
-							call.text));
-	clconfd_call_clear(&call);
-}
-
 static json_t *answer_of(const struct clconfd_party *party, unsigned int i)
 {
 	const struct clconfd_call *call = &party->call[i];
@@ -96,8 +80,6 @@ void clconfd_install_check(struct ipc_job *job)
 		clconfd_accounts_compare(clconfd_of(job), party->conf, party->call, party->count);
 	}
 	for (unsigned int i = 0; i < party->count; i++)
-		warn_behind(party, i);
-	for (unsigned int i = 0; i < party->count; i++)
 		if (party->call[i].error || json_object_get(party->call[i].result, "faults"))
 			json_array_append_new(answers, answer_of(party, i));
 	job->result = utf8_pack("{s:o,s:b,s:O,s:s}", "nodes", answers, "running",
@@ -127,15 +109,14 @@ static bool members_answer(const struct clconfd_party *party, const json_t *memb
 	return true;
 }
 
-static int cmcld_check(struct clconfd_party *party, unsigned int i, bool staged)
+static int cmcld_check(struct clconfd_party *party, unsigned int i)
 {
-	json_auto_t *terms = !staged ? NULL : utf8_pack(
-		"{s:o*}", "only", party->optional >> i & 1 ? NULL : clconfd_party_only(party));
+	json_auto_t *only = party->optional >> i & 1 ? NULL : clconfd_party_only(party);
 
-	return clconfd_running_check(party->job, &party->call[i], party->conf, party->kinds, terms);
+	return clconfd_running_check(party->job, &party->call[i], only);
 }
 
-/* After a ping. A running cmcld must be able to take over what changes. */
+/* After a ping. A running cmcld must be able to take over what is @staged. */
 static bool may_run_now(struct clconfd_party *party, bool staged)
 {
 	bool offline = json_is_true(json_object_get(party->job->args, "offline"));
@@ -156,10 +137,10 @@ static bool may_run_now(struct clconfd_party *party, bool staged)
 			ipc_job_fail(party->job, EBUSY, "nothing was changed: this change "
 				     "needs the cluster down, and cmcld runs on node %s; run "
 				     "cmhaltcl on %s first", call->node, call->node);
-		else if (cmcld_check(party, i, staged))
+		else if (staged && cmcld_check(party, i))
 			ipc_job_fail(party->job, call->error, "nothing was changed: node %s: %s",
 				     call->node, call->text);
-		else if (party->kinds & CONF_STEP_MEMBERSHIP &&
+		else if (staged && party->kinds & CONF_STEP_MEMBERSHIP &&
 			 !members_answer(party, json_object_get(call->result, "members")))
 			ipc_job_fail(party->job, EAGAIN, "nothing was changed: the cmcld of a "
 				     "member does not answer; try again");

@@ -125,11 +125,6 @@ static json_int_t found(const struct comparison *all, u16 node, const char *what
 	return base_json_int(all->call[node].result, what);
 }
 
-static bool knows_stamps(const struct comparison *all, u16 node)
-{
-	return json_object_get(all->call[node].result, "stamp");
-}
-
 static void differ(struct comparison *all, u16 reader, u16 writer, const char *rest)
 {
 	base_str_print(all->fault, sizeof(all->fault),
@@ -151,7 +146,7 @@ static bool stamp_follow(struct comparison *all, u16 writer)
 			continue;
 		if (found(all, i, "identity") != found(all, writer, "identity")) {
 			differ(all, i, writer, "; correct CLUSTER_LOCK_LUN");
-		} else if (stamp && knows_stamps(all, i) && found(all, i, "stamp") != stamp) {
+		} else if (stamp && found(all, i, "stamp") != stamp) {
 			if (!ask(all, writer, false) || found(all, writer, "stamp") != stamp)
 				return false;
 			differ(all, i, writer, ": a fresh write does not arrive, so one is a copy; "
@@ -178,7 +173,7 @@ json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *con
 			    u64 away)
 {
 	struct comparison all = { .daemon = daemon, .conf = conf, .id = id };
-	json_t *failed = json_object(), *earlier = json_array();
+	json_t *failed = json_object();
 	struct clconfd_call *calls[LUN_NODE_ID_MAX];
 	u16 count = conf->cluster.node_count;
 
@@ -200,12 +195,9 @@ json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *con
 			continue;
 		if (calls[i]->error)
 			utf8_object_set_new(failed, calls[i]->node, clconfd_text(calls[i]->text));
-		else if (!*all.fault && !knows_stamps(&all, i))
-			json_array_append_new(earlier, utf8_string(calls[i]->node));
 		clconfd_call_clear(calls[i]);
 	}
-	return utf8_pack("{s:o,s:o,s:o}", "fault", clconfd_text(all.fault), "failed", failed,
-			 "earlier", earlier);
+	return utf8_pack("{s:o,s:o}", "fault", clconfd_text(all.fault), "failed", failed);
 }
 
 static void run_compare(struct ipc_job *job)

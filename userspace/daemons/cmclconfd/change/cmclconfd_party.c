@@ -130,7 +130,6 @@ u64 clconfd_party_failed(const struct clconfd_party *party)
 
 bool clconfd_party_passed(struct clconfd_party *party)
 {
-	const char *advice = party->obstacle;
 	char text[400] = "";
 
 	for (unsigned int i = 0; i < party->count; i++) {
@@ -142,11 +141,8 @@ bool clconfd_party_passed(struct clconfd_party *party)
 	}
 	if (!*text)
 		return true;
-	if (party->conf->cluster.wait_margin_ns && strstr(text, "damaged or unknown"))
-		advice = "a node of an earlier release cannot take part in a change of TOC_MARGIN: "
-			 "upgrade it";
 	ipc_job_fail(party->job, EREMOTEIO, "nothing was changed: %s%s%s", text,
-		     *advice ? "; " : "", advice);
+		     *party->obstacle ? "; " : "", party->obstacle);
 	return false;
 }
 
@@ -184,10 +180,10 @@ bool clconfd_party_any_runs(const struct clconfd_party *party)
 
 /* ---- which nodes are needed ---- */
 
-/* @members: of the newest view; @earlier: the nodes whose cmcld is too old to tell its view */
+/* @members: of the newest view */
 struct membership {
 	json_int_t epoch;
-	u64 members, earlier;
+	u64 members;
 };
 
 static void view_take(struct membership *found, const struct conf *conf, const json_t *view)
@@ -224,15 +220,9 @@ static struct membership membership_ask(struct clconfd_party *party)
 	}
 	clconfd_call_run_each(clconfd_of(party->job), asked, count);
 	for (unsigned int i = 0; i < count; i++) {
-		const json_t *view = json_object_get(asked[i]->result, "view");
-
-		if (!asked[i]->error && !view)
-			found.earlier |= 1ULL << (asked[i] - party->call);
-		view_take(&found, party->conf, view);
+		view_take(&found, party->conf, json_object_get(asked[i]->result, "view"));
 		clconfd_call_clear(asked[i]);
 	}
-	if (found.members)
-		found.earlier &= found.members;
 	return found;
 }
 
@@ -266,11 +256,6 @@ static void obstacle_print(struct clconfd_party *party, const struct membership 
 			       "HEARTBEAT_INTERVAL or TOC_MARGIN needs all nodes, because after "
 			       "cmruncl --powered-off an absent node would wait by the old values; "
 			       "leave this change out, or remove the absent nodes first");
-	else if (found->earlier)
-		base_str_print(text, CLCONFD_TEXT_MAX, "the cmcld of node %s is of an earlier "
-			       "release, which needs all nodes for a change; upgrade that node, "
-			       "or remove the absent nodes (reconfiguration.rst, Remove a node)",
-			       party->call[__builtin_ctzll(found->earlier)].node);
 	else if (silent)
 		base_str_print(text, CLCONFD_TEXT_MAX, "node %s still counts as a member, and "
 			       "could go on with the old configuration; if the cluster has a "
@@ -293,7 +278,7 @@ void clconfd_party_gather(struct clconfd_party *party)
 		return;
 	if (!(party->kinds & KINDS_OF_ALL) && !party->retimes)
 		found = membership_await(party);
-	if (found.members && !found.earlier)
+	if (found.members)
 		party->optional = ~found.members & ~0ULL >> (64 - party->count);
 	failed_leave_out(party);
 	if (clconfd_party_failed(party))

@@ -13,7 +13,7 @@ static struct member_ids staying_of(const struct conf *old, const struct conf *n
 	return ids;
 }
 
-/* A node of an earlier release does not tell its disk, but still shows that it is on. */
+/* Asks a node that has not reported its votes whether cmcld runs: its disk may be unreadable. */
 static void silent_ping(struct clconfd_handover *handover, struct clconfd_voter *voter)
 {
 	struct clconfd_call call = voter->call, *asked = &call;
@@ -53,9 +53,9 @@ static int nodes_check(struct clconfd_handover *handover, const struct member_id
 					    "in the cluster file", detached, name, name);
 		if (!voter->answers && member_ids_hold(staying, id))
 			return ipc_job_fail(handover->job, EREMOTEIO, "nothing was changed: node "
-					    "%s does not report its last membership (%s); if it "
-					    "has an earlier release, upgrade it, or remove nodes "
-					    "while the cluster runs", name, voter->call.text);
+					    "%s does not report its last membership (%s); repair "
+					    "it, or remove nodes while the cluster runs",
+					    name, voter->call.text);
 	}
 	return 0;
 }

@@ -4,8 +4,6 @@
 #include <unistd.h>
 
 #include <conf/conf_address.h>
-#include <conf/conf_path.h>
-#include <conf/conf_step.h>
 
 #define PATIENCE_NS	(15 * BASE_NS_PER_S)
 #define PAUSE_US	300000
@@ -36,41 +34,19 @@ bool clconfd_running_member(struct ipc_job *job, struct clconfd_call *call)
 						  "epoch"));
 }
 
-static int check(struct ipc_job *job, struct clconfd_call *call, json_t *staged)
+static int check(struct ipc_job *job, struct clconfd_call *call, json_t *only)
 {
-	json_t *args = utf8_pack("{s:b,s:b}", "check", 1, "staged", staged != NULL);
-
-	json_object_update(args, staged);
-	return clconfd_running_ask(job, call, "reload", args);
+	return clconfd_running_ask(job, call, "reload", utf8_pack(
+		"{s:b,s:b,s:O*}", "check", 1, "staged", 1, "only", only));
 }
 
-static int too_old(struct clconfd_call *call, const char *article, const char *what)
+int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, json_t *only)
 {
-	base_str_print(call->text, sizeof(call->text), "its running cmcld is too old to support "
-		       "%s%s; upgrade the node, then run cmhaltnode and cmrunnode", article, what);
-	call->error = -EOPNOTSUPP;
-	return call->error;
-}
-
-int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, const struct conf *conf,
-			  u32 kinds, json_t *staged)
-{
-	const char *unknown, *needed = kinds & CONF_STEP_SAFETY ? "changes_safety" : "reads_staged";
-
-	if (kinds && conf_has_routed_path(conf) && !check(job, call, NULL) &&
-	    !json_is_true(json_object_get(call->result, "routes")))
-		return too_old(call, "", "heartbeats across a router");
 	/* The leader of the change before may have died before it told this cmcld. */
-	if (check(job, call, staged) == -ESTALE &&
+	if (check(job, call, only) == -ESTALE &&
 	    !clconfd_running_ask(job, call, "reload", json_object()))
-		check(job, call, staged);
-	if (!call->error && json_object_get(staged, "only") &&
-	    !json_is_true(json_object_get(call->result, "closes")))
-		return too_old(call, "", "a change without all nodes");
-	if (call->error || json_is_true(json_object_get(call->result, needed)))
-		return call->error;
-	unknown = kinds ? conf_step_name(kinds) : conf_release_unknown(conf);
-	return unknown ? too_old(call, kinds ? "" : "this ", unknown) : 0;
+		check(job, call, only);
+	return call->error;
 }
 
 static int qs_try(struct net_call_config *config, const struct conf_address *address, u16 port)

@@ -14,14 +14,11 @@ int clconfd_running_ask(struct ipc_job *job, struct clconfd_call *call, const ch
 			json_t *args);
 
 /**
- * clconfd_running_check - can a node's running cmcld take over @conf?
- * @kinds: of the step to it, see conf_step_kinds()
- * @staged: further arguments with which cmcld checks the staged file; NULL: only the version is
- *	checked
+ * clconfd_running_check - can a node's running cmcld take over the staged configuration?
+ * @only: the nodes that take part, for a change without all nodes; else NULL
  * Return: @call->error.
  */
-int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, const struct conf *conf,
-			  u32 kinds, json_t *staged);
+int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, json_t *only);
 
 /* Is a node's running cmcld a member, rather than waiting for a cluster? */
 bool clconfd_running_member(struct ipc_job *job, struct clconfd_call *call);

@@ -197,17 +197,6 @@ static void tell(const struct clconfd_agree *agree, const char *package, const c
 	ipc_call_path(clconfd_run(agree->daemon, "cmcld.sock"), &call, &reply);
 }
 
-/*
- * An owner of release 0.5 ignores "fresh", and answers with the findings of its last checks. It
- * notices a changed file within one turn, so only the second answer in a row counts.
- */
-static bool may_be_outdated(const struct turn *turn, const char *package,
-			    const struct comparison *comparison)
-{
-	return json_object_get(comparison->owner.report, "complete") &&
-	       !base_json_is(turn->agree->agreed, package, comparison->owner.name);
-}
-
 static void conclude(struct turn *turn, u16 index, const struct conf_node *owner,
 		     const struct comparison *comparison)
 {
@@ -215,8 +204,7 @@ static void conclude(struct turn *turn, u16 index, const struct conf_node *owner
 	const char *name = turn->conf->package[index].name;
 
 	if (!obstacle) {
-		if (!may_be_outdated(turn, name, comparison))
-			tell(turn->agree, name, owner->name);
+		tell(turn->agree, name, owner->name);
 		utf8_object_set_new(turn->agreed, name, utf8_string(owner->name));
 	} else if (wants_to_come(turn, index, owner)) {
 		json_object_set_new(obstacle, "owner", utf8_string(owner->name));

@@ -47,7 +47,7 @@ static void run_check(const struct sharing *sharing, u16 own, const char *head, 
 	free(text);
 }
 
-/* @part: a service has brought the member in. Such a unit may be shared, as it could in 0.4. */
+/* @part: a service has brought the member in. Such a unit may be shared. */
 static void member_take(struct sharing *sharing, const char *head, const char *member, bool part)
 {
 	const struct clconfd_scope *scope = sharing->scope;

@@ -85,7 +85,6 @@ bool clconfd_standby_tell(const struct clconfd *daemon, const char *package, boo
 	json_auto_t *args = utf8_pack("{s:s, s:b}", "package", package, "ready", ready);
 	const struct ipc_call call = { .op = "setready", .args = args, .timeout_ns = TELL_NS };
 	json_auto_t *reply = NULL;
-	int err = ipc_call_path(clconfd_run(daemon, "cmcld.sock"), &call, &reply);
 
-	return !err || err == -EOPNOTSUPP;
+	return !ipc_call_path(clconfd_run(daemon, "cmcld.sock"), &call, &reply);
 }

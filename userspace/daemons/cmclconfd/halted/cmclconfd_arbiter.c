@@ -229,7 +229,7 @@ static int watch(const struct clconfd *daemon, const struct conf *conf,
 	if (err)
 		return err;
 	if (!lun && !first_alive(nodes, &look[0], &look[0]))
-		return is_heard(&look[0], look[0].request.from) ? 0 : -EOPNOTSUPP;
+		return 0;
 	sleep(NET_QS_HEARD_NS / BASE_NS_PER_S);
 	err = ask(daemon, conf, MEMBER_MESSAGE_ARBITER_QUERY, NULL, &look[1]);
 	if (!err && lun && !look[1].lun.claim.proven)

@@ -22,8 +22,8 @@ bool clconfd_arbiter_is_too_old(const struct clconfd *daemon, const struct conf 
 
 /**
  * clconfd_arbiter_hears - which of @nodes talks to the quorum server, or writes to the lock LUN?
- * Return: its id; 0: none; -EOPNOTSUPP: the server's release does not tell; -ENOKEY: none, but
- * this node may not vote with its lock LUN; otherwise as clconfd_arbiter_ask().
+ * Return: its id; 0: none; -ENOKEY: none, but this node may not vote with its lock LUN;
+ * otherwise as clconfd_arbiter_ask().
  */
 int clconfd_arbiter_hears(const struct clconfd *daemon, const struct conf *conf,
 			  const struct member_ids *nodes);

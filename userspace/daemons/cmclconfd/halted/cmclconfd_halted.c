@@ -168,7 +168,7 @@ static void may_form(struct clconfd_handover *handover)
 	char why[CLCONFD_TEXT_MAX];
 
 	clconfd_handover_read(handover, &nodes);
-	/* A node of an earlier release does not tell: then the formation decides. */
+	/* If a node does not answer, the formation decides. */
 	if (answering(handover).count < nodes.count || allowed(handover, &nodes, &form))
 		return;
 	clconfd_handover_read(handover, &handover->configured);

@@ -61,13 +61,10 @@ static void arbiter_look(struct ipc_job *job, const struct conf *conf,
 {
 	int found = clconfd_arbiter_hears(clconfd_of(job), conf, nodes);
 
-	json_object_set_new(job->result, "arbiter", json_boolean(!found || found == -EOPNOTSUPP));
+	json_object_set_new(job->result, "arbiter", json_boolean(!found));
 	if (found > 0)
 		sign_set(job, conf_node_by_id(conf, (u16)found)->name, conf_has_lock_lun(conf) ?
 			 "it writes to the lock LUN" : "the quorum server hears it");
-	else if (found == -EOPNOTSUPP)
-		json_object_set_new(job->result, "note", utf8_string(
-			"the quorum server's release does not report which nodes it hears"));
 	else if (found && conf_arbiter_name(conf))
 		json_object_set_new(job->result, "note", utf8_sprintf(
 			"the %s cannot be used, and might still hear the other nodes",

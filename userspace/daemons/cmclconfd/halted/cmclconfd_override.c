@@ -79,7 +79,7 @@ static int life_check(struct override *o, u16 id)
 	const char *note;
 
 	ipc_job_progress(o->job, "%s checks that the other nodes are silent", call->node);
-	if (node_ask(o, id, "alive", args) && call->error != -EOPNOTSUPP)
+	if (node_ask(o, id, "alive", args))
 		return ipc_job_fail(o->job, EREMOTEIO, REFUSED "node %s: %s", call->node,
 				    call->text);
 	if (json_object_get(call->result, "sign"))
@@ -87,8 +87,7 @@ static int life_check(struct override *o, u16 id)
 				    "finds: %s. Repair its network, or switch it off",
 				    base_json_text(call->result, "node"), call->node,
 				    base_json_text(call->result, "sign"));
-	note = call->error ? "its release cannot check that the other nodes are silent" :
-			     base_json_text(call->result, "note");
+	note = base_json_text(call->result, "note");
 	if (*note)
 		json_array_append_new(o->notes, utf8_sprintf("%s: %s", call->node, note));
 	if (!strcmp(call->node, clconfd_of(o->job)->options.node))

@@ -97,29 +97,6 @@ static void facts_take(json_t *record, const struct clconfd_call *call, s64 aske
 		"serial", base_json_int(call->result, "serial")));
 }
 
-/* A node of an earlier release has only its journal. It is read once after each join. */
-static void journal_take(const struct clconfd *daemon, struct clconfd_call *call)
-{
-	json_t *record = clconfd_record_lock(daemon);
-	s64 joins = incident_joins(record);
-	bool known = incident_is_member(record) && base_json_int(record, "imported") == joins;
-
-	clconfd_record_unlock();
-	clconfd_call_clear(call);
-	call->error = 0;
-	if (known)
-		return;
-	call->op = "events";
-	call->args = json_object();
-	clconfd_call_run(daemon, call);
-	if (call->error)
-		return;
-	record = clconfd_record_lock(daemon);
-	incident_import(record, json_object_get(call->result, "events"));
-	json_object_set_new(record, "imported", json_integer(joins));
-	clconfd_record_unlock();
-}
-
 static void fetch(const struct clconfd *daemon, struct clconfd_call *calls, unsigned int count,
 		  json_t *missing)
 {
@@ -130,17 +107,14 @@ static void fetch(const struct clconfd *daemon, struct clconfd_call *calls, unsi
 	clconfd_call_run_all(daemon, calls, count);
 	answered_us = clconfd_record_now_us();
 	for (struct clconfd_call *call = calls; call < calls + count; call++) {
-		if (call->error == -EOPNOTSUPP) {
-			journal_take(daemon, call);
-		} else if (!call->error) {
-			facts_take(clconfd_record_lock(daemon), call, asked_us, answered_us);
-			clconfd_record_unlock();
-		}
 		if (call->error) {
 			json_array_append_new(missing, utf8_pack("{s:s,s:s}", "node", call->node,
 								 "why", call->text));
 		} else {
-			incident_note_fetch(clconfd_record_lock(daemon), joins);
+			json_t *record = clconfd_record_lock(daemon);
+
+			facts_take(record, call, asked_us, answered_us);
+			incident_note_fetch(record, joins);
 			clconfd_record_unlock();
 		}
 		clconfd_call_clear(call);
