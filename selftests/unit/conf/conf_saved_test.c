@@ -133,9 +133,7 @@ static void test_letters(void **state)
 	assert_int_equal(conf_form_letters("\x80\xc3" "a", 3), 3);
 }
 
-/* Readers of older releases take a description of 80 bytes, and the last one: they get
- * its beginning. */
-static void test_long_description_for_old_readers(void **state)
+static void test_long_description_is_one_record(void **state)
 {
 	static u8 bytes[CONF_BINARY_MAX];
 	static const u8 tag[2] = { 0, 65 };
@@ -144,7 +142,7 @@ static void test_long_description_for_old_readers(void **state)
 	int used = snprintf(text, sizeof(text), "package_name web\nexternal_script /bin/a\n"
 			    "package_description ");
 	int records = 0, length;
-	const u8 *at = bytes + 48, *last = NULL;
+	const u8 *at = bytes + 48;
 
 	for (int i = 0; i < 80; i++)
 		used += snprintf(text + used, sizeof(text) - (size_t)used, "\xf0\x9f\x90%c",
@@ -156,15 +154,10 @@ static void test_long_description_for_old_readers(void **state)
 	while (at < bytes + length) {
 		size_t size = (size_t)at[2] << 8 | at[3];
 
-		if (!memcmp(at, tag, 2)) {
-			assert_true(size <= 80);
-			records++;
-			last = at + 4;
-		}
+		records += !memcmp(at, tag, 2);
 		at += 4 + size;
 	}
-	assert_int_equal(records, 4);
-	assert_memory_equal(last, "\xf0\x9f\x90\x80\xf0\x9f\x90\x81", 8);
+	assert_int_equal(records, 1);
 	assert_int_equal(conf_decode(run->conf, bytes, (size_t)length, NULL), 0);
 	assert_int_equal(strlen(conf_text(run->conf, run->conf->package[0].description)), 320);
 	case_free(run);
@@ -179,7 +172,7 @@ int main(void)
 		cmocka_unit_test(test_variables),
 		cmocka_unit_test(test_variables_in_a_package),
 		cmocka_unit_test(test_letters),
-		cmocka_unit_test(test_long_description_for_old_readers),
+		cmocka_unit_test(test_long_description_is_one_record),
 	};
 
 	return cmocka_run_group_tests_name("saved files", tests, NULL, NULL);

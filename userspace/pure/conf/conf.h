@@ -25,7 +25,7 @@
 #define CONF_SUBNETS_MAX	32
 #define CONF_TARGETS_MAX	8	/* polling targets of one subnet */
 #define CONF_PACKAGES_MAX	1000
-#define CONF_PACKAGES_USUAL	300	/* MAX_CONFIGURED_PACKAGES; earlier releases read no more */
+#define CONF_PACKAGES_USUAL	300	/* the default of MAX_CONFIGURED_PACKAGES */
 #define CONF_ALL_SERVICES_MAX	3000	/* of all packages together */
 #define CONF_ALL_ADDRESSES_MAX	19200
 #define CONF_SERVICES_MAX	30	/* of one package */
@@ -173,7 +173,7 @@ struct conf_node {
 enum conf_ip_monitor {
 	CONF_IP_MONITOR_OFF,
 	CONF_IP_MONITOR_ON,
-	CONF_IP_MONITOR_GATEWAY,	/* no IP_MONITOR line; earlier releases take it for OFF */
+	CONF_IP_MONITOR_GATEWAY,	/* no IP_MONITOR line */
 };
 
 /**

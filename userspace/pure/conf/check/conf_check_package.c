@@ -221,7 +221,7 @@ static void check_monitored(struct check *check, struct conf_monitored_subnet *o
 	own->subnet_index = find_subnet(check, &own->subnet, own->place, "monitored_subnet");
 	if (own->subnet_index == CONF_NO_SUBNET)
 		return;
-	/* PARTIAL is stored only where it matters: earlier releases cannot read it. */
+	/* PARTIAL is stored only where it matters. */
 	if (own->partial)
 		own->partial = node_outside(check, own->subnet_index, false);
 	else

@@ -9,18 +9,15 @@
  * file.  Numbers a reader does not find keep their default: that is how format
  * n - 1 is read; a record it does not know makes it refuse.
  *
- * A text whose longest length is in letters (CONF_LETTERS) may have more bytes than
- * readers of older releases take.  It is cut between letters into records that they
- * do take, the last part first: they keep the beginning, others put it together.
+ * Releases up to 0.6 have stored a long text in letters (CONF_LETTERS) as several records, the
+ * last part first.
  */
 #include <bytes/bytes_sum.h>
 
-#include <conf/base/conf_form.h>
 #include <conf/base/conf_pool.h>
 #include <conf/check/conf_relation.h>
 #include <conf/conf_binary.h>
 #include <conf/keyword/conf_confine.h>
-#include <conf/keyword/conf_mail.h>
 #include <conf/keyword/conf_store.h>
 
 #define HEAD_SIZE	48
@@ -89,41 +86,6 @@ static int write_text(struct writer *writer, u16 tag, const struct conf_value *v
 	return 0;
 }
 
-/* Bytes of the next part of a text in letters; all of it for other keywords. */
-static size_t part_length(const struct conf_keyword *keyword, const char *text, size_t length)
-{
-	size_t part = 0;
-
-	if (!(keyword->flags & CONF_LETTERS) || length <= keyword->max)
-		return length;
-	for (;;) {
-		size_t letter = conf_form_letter(text + part, length - part);
-
-		if (part + letter > keyword->max)
-			return part;
-		part += letter;
-	}
-}
-
-static int write_parts(struct writer *writer, const struct conf_keyword *keyword,
-		       const struct conf_value *value)
-{
-	size_t length = part_length(keyword, value->text, value->length);
-	struct conf_value part = *value;
-	int err;
-
-	if (length < value->length) {
-		part.text += length;
-		part.length -= length;
-		err = write_parts(writer, keyword, &part);
-		if (err)
-			return err;
-	}
-	part.text = value->text;
-	part.length = length;
-	return write_text(writer, keyword->tag, &part);
-}
-
 static bool is_number(const struct conf_keyword *keyword)
 {
 	return keyword->kind >= CONF_KIND_TIME && keyword->kind <= CONF_KIND_CHOICE;
@@ -140,14 +102,12 @@ static int write_record(void *arg, const struct conf_keyword *keyword,
 	struct writer *writer = arg;
 	u8 *at;
 
-	if (keyword->tag == CONF_TAG_EMAIL)
-		return conf_mail_as_pev(write_record, arg, value);
 	if (keyword->tag == CONF_TAG_UNCONFINED)
 		return conf_confine_as_pev(write_record, arg);
 	if (is_address(keyword))
 		return write_address(writer, keyword->tag, &value->address);
 	if (!is_number(keyword))
-		return write_parts(writer, keyword, value);
+		return write_text(writer, keyword->tag, value);
 	at = claim(writer, keyword->tag, 8);
 	if (!at)
 		return -ENOSPC;
@@ -196,10 +156,7 @@ static int add_record(void *arg, const struct conf_keyword *keyword,
 		      const struct conf_value *value)
 {
 	struct size *size = arg;
-	size_t done = 0;
 
-	if (keyword->tag == CONF_TAG_EMAIL)
-		return conf_mail_as_pev(add_record, arg, value);
 	if (keyword->tag == CONF_TAG_UNCONFINED)
 		return conf_confine_as_pev(add_record, arg);
 	if (is_address(keyword)) {
@@ -211,13 +168,8 @@ static int add_record(void *arg, const struct conf_keyword *keyword,
 		return 0;
 	}
 	size->bytes += keyword->tag == CONF_TAG_PEV ? value->name_length + 1 : 0;
-	do {
-		size_t part = part_length(keyword, value->text + done, value->length - done);
-
-		size->bytes += RECORD_HEAD + part;
-		size->texts += is_pooled(keyword) ? part + 1 : 0;
-		done += part;
-	} while (done < value->length);
+	size->bytes += RECORD_HEAD + value->length;
+	size->texts += is_pooled(keyword) ? value->length + 1 : 0;
 	return 0;
 }
 

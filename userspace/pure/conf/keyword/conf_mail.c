@@ -35,12 +35,3 @@ int conf_mail_add(struct conf_cursor *cursor, const struct conf_keyword *keyword
 	*field = conf_pool_add(cursor->conf, text, used + value->length);
 	return 0;
 }
-
-int conf_mail_as_pev(conf_visit_t visit, void *arg, const struct conf_value *value)
-{
-	struct conf_value pev = *value;
-
-	pev.name = pev_name;
-	pev.name_length = strlen(pev_name);
-	return visit(arg, conf_keyword_by_tag(CONF_TAG_PEV), &pev);
-}
