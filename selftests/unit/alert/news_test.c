@@ -469,19 +469,6 @@ static void first_message_looks_back_one_minute(void **state)
 	assert_non_null(base_json_find(last("takeovers"), "package", "web"));
 }
 
-/* That sender has told the takeover of db, and has died with web. */
-static void book_of_an_earlier_release(void **state)
-{
-	fail_over("db", "n2", "service_failed");
-	json_object_set_new(book, "places", json_pack("{s:{s:s}, s:{s:s}}", "web", "node", "n1",
-						      "db", "node", "n2"));
-	lose_n1();
-	outage_end("web", "n2");
-	assert_int_equal(pass(100), 1);
-	assert_int_equal(json_array_size(last("takeovers")), 1);
-	assert_non_null(base_json_find(last("takeovers"), "package", "web"));
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -501,7 +488,6 @@ int main(void)
 		TEST(two_outages_are_two_messages),
 		TEST(outage_is_resolved_only_by_a_start),
 		TEST(first_message_looks_back_one_minute),
-		TEST(book_of_an_earlier_release),
 		TEST(clock_is_set_back),
 		TEST(failed_delivery_is_repeated_for_a_while),
 		TEST(text_of_scripts_stays_text),

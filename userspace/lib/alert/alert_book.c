@@ -22,7 +22,6 @@ bool alert_book_fits(const json_t *book, const char *cluster_id)
 {
 	return base_json_int(book, "version") == VERSION &&
 	       base_json_is(book, "cluster", cluster_id) &&
-	       json_is_object(json_object_get(book, "takeovers")) &&
 	       json_is_object(json_object_get(book, "told")) &&
 	       json_is_object(json_object_get(book, "history")) &&
 	       json_is_array(json_object_get(book, "outbox"));

@@ -66,20 +66,17 @@ static void mark_told(json_t *book, const json_t *incident)
 	utf8_object_set_new(json_object_get(book, "incidents"), id_of(incident), awaited);
 }
 
-/* Of a new book, or one that a sender of an earlier release has had. */
-static void adopt(json_t *book, const struct alert_look *look)
+static bool is_begun(const json_t *book)
 {
-	const json_t *incident;
-	size_t at;
+	return json_is_object(json_object_get(book, "incidents"));
+}
 
-	if (!json_is_object(json_object_get(book, "incidents")))
-		json_object_set_new(book, "incidents", json_object());
+/* Gives the book its list of incidents, when the sender first has the record. */
+static void begin(json_t *book, const struct alert_look *look)
+{
+	json_object_set_new(book, "incidents", json_object());
 	json_object_set_new(book, "since", json_integer(look->now - FRESH_S));
-	json_array_foreach(look->incidents, at, incident)
-		if (is_failure(incident) && alert_places_cover(book, incident))
-			mark_told(book, incident);
-	json_object_clear(json_object_get(book, "takeovers"));
-	alert_places_note(book, look->status);
+	json_object_set_new(book, "places", utf8_pack("{s:{}}", "*"));
 }
 
 static void prune(json_t *book, const struct alert_look *look)
@@ -120,8 +117,6 @@ void alert_incidents_note(json_t *book, const json_t *news, const struct alert_l
 		alert_history_add(book, name, look->now);
 	if (look->incidents)
 		prune(book, look);
-	if (alert_places_are_own(book))
-		alert_places_note(book, look->status);
 }
 
 /* ---- the news ---- */
@@ -230,8 +225,8 @@ bool alert_incidents_find(const struct alert_search *search)
 
 	if (!look->incidents)
 		return false;
-	if (!alert_places_are_own(book))
-		adopt(book, look);
+	if (!is_begun(book))
+		begin(book, look);
 	/* The clock was set back. */
 	if (base_json_int(book, "since") > look->now)
 		json_object_set_new(book, "since", json_integer(look->now - FRESH_S));
@@ -251,8 +246,6 @@ bool alert_incidents_find(const struct alert_search *search)
 	}
 	json_object_foreach(takeovers, name, item)
 		alert_search_add(search, "takeovers", json_incref(item), NULL);
-	if (!json_object_size(takeovers))
-		alert_places_note(book, look->status);
 	return at < json_array_size(look->incidents);
 }
 

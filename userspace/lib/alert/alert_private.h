@@ -60,10 +60,4 @@ void alert_incidents_note(json_t *book, const json_t *news, const struct alert_l
 /* Return: a new object whose keys are the packages that are not back after a failure. */
 json_t *alert_incidents_down(const json_t *incidents);
 
-/* Was the book's last sender one that reads the record? */
-bool alert_places_are_own(const json_t *book);
-void alert_places_note(json_t *book, const json_t *status);
-/* Has a sender of an earlier release told what this incident did to its packages? */
-bool alert_places_cover(const json_t *book, const json_t *incident);
-
 #endif
