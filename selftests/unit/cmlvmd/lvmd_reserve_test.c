@@ -351,14 +351,6 @@ static void keys_of_other_programs_stay(void **state)
 	assert_int_equal(scsi->lun[2].count, 1);
 }
 
-/* That node could not remove the key after a takeover. */
-static void nothing_is_reserved_beside_an_earlier_release(void **state)
-{
-	snprintf(cmcld->behind, sizeof(cmcld->behind), "n2");
-	assert_int_equal(hold(node_make("sdc", 8, 32), "a"), 0);
-	assert_int_equal(scsi->lun[2].count, 0);
-}
-
 /* ---- cmcheckconf ---- */
 
 static int wait_s = 80;
@@ -453,7 +445,6 @@ int main(void)
 		cmocka_unit_test_setup(labels_and_what_is_no_device, setup_device),
 		cmocka_unit_test_setup(disk_of_pv_stays_reserved, setup_device),
 		cmocka_unit_test_setup(keys_of_other_programs_stay, setup_device),
-		cmocka_unit_test_setup(nothing_is_reserved_beside_an_earlier_release, setup_device),
 		cmocka_unit_test_setup(disks_that_cannot_be_reserved_are_named, setup_device),
 		cmocka_unit_test_setup(maps_are_examined, setup_device),
 		cmocka_unit_test_setup(makers_queueing_stands_where_the_waits_allow_it,

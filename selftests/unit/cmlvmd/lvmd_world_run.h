@@ -84,7 +84,7 @@ WORLD int setup(void **state)
 		scsi->path[i].gone = false;
 		scsi->path[i].illegal = 0;
 	}
-	cmcld->behind[0] = cmcld->away[0] = '\0';
+	cmcld->away[0] = '\0';
 	options = (struct lvmd_options){
 		.etc = top, .run = top, .sys = sys, .proc = top, .transport = &transport,
 		.command_ns = PATIENCE_NS, .activate_ns = PATIENCE_NS, .pause_ns = 1000,

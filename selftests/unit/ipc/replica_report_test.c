@@ -76,7 +76,7 @@ static void only_a_problem_is_critical(void **state)
 	assert_true(pass("severity=critical\nproblem=a"));
 	assert_true(report.critical);
 	assert_string_equal(report.problem, "a");
-	/* For release 0.4 these are the same words and numbers. */
+	/* The digest has a leading zero. */
 	assert_string_equal(part[0], "7 1 03826002220 - - - - ");
 }
 

@@ -25,7 +25,6 @@ struct fake_hold {
 
 struct fake_cmcld {
 	char node[40];			/* whose cmcld it is */
-	char behind[40];		/* a node of an earlier release */
 	char away[40];			/* the nodes that are no members */
 	struct fake_hold hold[HOLDS_MAX];
 	void (*effect)(void);		/* after each change */
@@ -121,8 +120,7 @@ static void op_holds(struct ipc_request *request, json_t *args, void *arg)
 				"for", hold->what_for, "state",
 				hold->dead ? "dead" : "held"));
 	}
-	ipc_reply_result(request, json_pack("{s:o,s:o,s:s?}", "holds", list, "members", members,
-					    "behind", cmcld->behind[0] ? cmcld->behind : NULL));
+	ipc_reply_result(request, json_pack("{s:o,s:o}", "holds", list, "members", members));
 }
 
 static void op_attributes(struct ipc_request *request, json_t *args, void *arg)

@@ -79,11 +79,9 @@ static void held_for(const struct lvmd_work *work, const struct scsi_disk *disk,
 
 /*
  * A reservation of this cluster is taken over in any case, or nothing could be written.
- * @may_begin: a new one may be made
  * Return: 0; -EOPNOTSUPP: it is not to be reserved; else the job has its text.
  */
-static int reserve(struct lvmd_work *work, const struct lvmd_device *device, bool may_begin,
-		   const char *what_for)
+static int reserve(struct lvmd_work *work, const struct lvmd_device *device, const char *what_for)
 {
 	const struct lvmd_options *options = &work->daemon->options;
 	const struct scsi_guard guard = {
@@ -103,8 +101,7 @@ static int reserve(struct lvmd_work *work, const struct lvmd_device *device, boo
 	if (state.strangers)
 		ipc_job_progress(job, "not reserved: another program has registered keys on %s",
 				 disk->name);
-	if (err || state.strangers ||
-	    !(state.reservation.type || (may_begin && device->parts == 1)))
+	if (err || state.strangers || !(state.reservation.type || device->parts == 1))
 		return -EOPNOTSUPP;
 	json_object_set_new(job->args, "device", utf8_string(device->path));
 	json_object_set_new(job->args, "for", utf8_string(what_for));
@@ -161,8 +158,7 @@ static int hold_file_system(struct lvmd_work *work, const struct lvmd_device *de
 
 static int hold(struct lvmd_work *work, const struct lvmd_device *device)
 {
-	char what_for[LVMD_HOLD_MAX], other[LVMD_HOLD_MAX], node[LVMD_NODE_MAX];
-	bool behind = holder_behind(work->daemon->options.run, node);
+	char what_for[LVMD_HOLD_MAX], other[LVMD_HOLD_MAX];
 	int err = -EOPNOTSUPP;
 
 	base_str_print(what_for, sizeof(what_for), HOLDER_FOR_MOUNT,
@@ -172,13 +168,8 @@ static int hold(struct lvmd_work *work, const struct lvmd_device *device)
 	if (!strcmp(other, strstr(what_for, "package ")))
 		return 0;
 	if (!other[0] || !strcmp(other, what_for))
-		err = reserve(work, device, !behind, what_for);
-	if (err != -EOPNOTSUPP)
-		return err;
-	if (!behind)
-		return hold_file_system(work, device, what_for);
-	ipc_job_progress(work->job, "no hold while %s runs an earlier release", node);
-	return 0;
+		err = reserve(work, device, what_for);
+	return err == -EOPNOTSUPP ? hold_file_system(work, device, what_for) : err;
 }
 
 static void succeed(struct ipc_job *job, const char *message)

@@ -168,27 +168,11 @@ static bool is_off(struct lvmd_work *work)
 	return true;
 }
 
-/* A node of an earlier release could not take over a reservation of NVMe. */
-static int able(const struct lvmd_work *work, const struct scsi_disk *disk,
-		struct scsi_guard_state *state)
-{
-	const struct scsi_guard guard = guard_of(work);
-	int err = scsi_guard_able(&guard, disk, state);
-	char node[LVMD_NODE_MAX];
-
-	if (err || !disk->nvme || state->reservation.type ||
-	    !holder_behind(work->daemon->options.run, node))
-		return err;
-	base_str_print(state->text, sizeof(state->text), "%s is not reserved while %s runs an "
-		       "earlier release", disk->name, node);
-	return -EOPNOTSUPP;
-}
-
 static int take(struct lvmd_work *work, struct scsi_disk *disk, struct verdict *verdict)
 {
 	const struct scsi_guard guard = guard_of(work);
 	struct scsi_guard_state state;
-	int err = able(work, disk, &state);
+	int err = scsi_guard_able(&guard, disk, &state);
 
 	lvmd_proof_withdraw(work, disk);
 	if (err == -EOPNOTSUPP) {
@@ -255,7 +239,7 @@ static int mend(struct lvmd_work *work, const struct scsi_disk *disk,
 {
 	const struct scsi_guard guard = guard_of(work);
 	const struct scsi_guard_state found = *state;
-	int err = able(work, disk, state);
+	int err = scsi_guard_able(&guard, disk, state);
 
 	if (err)
 		return err;

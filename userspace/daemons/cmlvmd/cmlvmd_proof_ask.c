@@ -202,9 +202,6 @@ static void own_paths_read(struct batch *batch)
 
 static const char *why_of(const struct question *question, const char *answer)
 {
-	/* The first is the refusal of its cmclconfd, the second that of its cmlvmd. */
-	if (question->err == -EACCES || question->err == -EOPNOTSUPP)
-		return "it runs an earlier release";
 	if (question->err)
 		return json_string_value(question->reply) ?: "cmclconfd does not answer";
 	if (!strcmp(answer, LVMD_ABSENT))

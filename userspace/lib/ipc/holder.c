@@ -112,39 +112,16 @@ int holder_release(const struct holder *holder)
 	return err;
 }
 
-/* Return: a new reference to a field of the answer to "holds", or NULL. */
-static json_t *holds_field(const char *run, const char *field)
-{
-	struct ipc_call call = { .op = "holds", .timeout_ns = LOOK_NS };
-	json_t *reply = NULL, *value = NULL;
-	char path[BASE_PATH_MAX];
-
-	base_str_print(path, sizeof(path), "%s/cmcld.sock", run);
-	if (!ipc_call_path(path, &call, &reply))
-		value = json_incref(json_object_get(reply, field));
-	json_decref(reply);
-	return value;
-}
-
-bool holder_behind(const char *run, char node[HOLDER_NODE_MAX])
-{
-	json_t *name = holds_field(run, "behind");
-
-	/* A cmcld that does not say is of an earlier release itself. */
-	base_str_print(node, HOLDER_NODE_MAX, "%s", !name ? "this node's cmcld" :
-		       json_is_string(name) ? json_string_value(name) : "");
-	json_decref(name);
-	return node[0];
-}
-
 json_t *holder_list(const char *run)
 {
-	json_t *list = holds_field(run, "holds");
+	struct ipc_call call = { .op = "holds", .timeout_ns = LOOK_NS };
+	json_auto_t *reply = NULL;
+	char path[BASE_PATH_MAX];
+	json_t *list;
 
-	if (json_is_array(list))
-		return list;
-	json_decref(list);
-	return NULL;
+	base_str_print(path, sizeof(path), "%s/cmcld.sock", run);
+	list = ipc_call_path(path, &call, &reply) ? NULL : json_object_get(reply, "holds");
+	return json_is_array(list) ? json_incref(list) : NULL;
 }
 
 enum holder_who holder_find(const json_t *holds, const struct holder *holder,

@@ -57,9 +57,6 @@ int holder_release(const struct holder *holder);
 /* All holds, as cmcld tells them; NULL: it does not answer. Any thread. */
 json_t *holder_list(const char *run);
 
-/* Does a node run a release that reserves neither NVMe nor the devices of fs_name? Any thread. */
-bool holder_behind(const char *run, char node[HOLDER_NODE_MAX]);
-
 /* Of the entry for a thing; @found (may be NULL) is borrowed from @holds, or NULL. */
 enum holder_who holder_find(const json_t *holds, const struct holder *holder,
 			    const json_t **found);

@@ -86,8 +86,8 @@ static void send_pieces(struct ipc_conn *conn, char *text, size_t size)
 static void send_too_large(struct ipc_conn *conn)
 {
 	static const char whole[] = "{\"error\":\"the answer is larger than 16 MiB\",\"code\":90}";
-	static const char frame[] = "{\"error\":\"the answer is larger than 1 MiB, which only a "
-		"newer release of the asking program can take\",\"code\":90}";
+	static const char frame[] = "{\"error\":\"the answer is larger than 1 MiB, and the "
+		"request does not allow pieces\",\"code\":90}";
 
 	if (conn->pieces)
 		conn->send(conn, whole, sizeof(whole) - 1);

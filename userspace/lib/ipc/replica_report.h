@@ -4,7 +4,7 @@
  * the agent's file and writes it into transient attributes of the node, from which cmcld reads it.
  * Part 0 is "RUN ROLE DIGEST TIMELINE LAG PROGRESS STATE DETAIL", with "-" for what is missing. The
  * other parts are the problem in pieces. The digest shows whether they belong together. That of a
- * critical problem has a leading zero, which release 0.4 reads as the same number.
+ * critical problem has a leading zero.
  */
 #ifndef TOCSIN_REPLICA_REPORT_H
 #define TOCSIN_REPLICA_REPORT_H
