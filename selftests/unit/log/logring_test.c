@@ -134,17 +134,15 @@ static void foreign_file_is_laid_out_anew(void **state)
 /* What another user made, or may write to, or what is a second name of a file. */
 static void file_of_others_is_refused(void **state)
 {
-	static const enum logring_role roles[] = { LOGRING_WRITER, LOGRING_READER, LOGRING_HEIR };
+	static const enum logring_role roles[] = { LOGRING_WRITER, LOGRING_READER };
 	struct logring *ring, *writer;
 	char other[80];
 
 	snprintf(other, sizeof(other), "%s-other", path);
 	assert_int_equal(logring_open(path, LOGRING_WRITER, &writer), 0);
-	assert_true(logring_written(path));
-	for (int i = 0; i < 3; i++) {
+	for (int i = 0; i < 2; i++) {
 		assert_int_equal(chmod(path, 0666), 0);
 		assert_int_equal(logring_open(path, roles[i], &ring), -EPERM);
-		assert_false(logring_written(path));
 		assert_int_equal(chmod(path, 0600), 0);
 		assert_int_equal(link(path, other), 0);
 		assert_int_equal(logring_open(path, roles[i], &ring), -EPERM);
@@ -158,7 +156,6 @@ static void file_of_others_is_refused(void **state)
 		assert_int_equal(chown(path, 0, 0), 0);
 	}
 	logring_close(writer);
-	assert_false(logring_written(path));
 }
 
 #define WRITERS	4

@@ -22,12 +22,10 @@
 #include <log/event_redact.h>
 #include <log/logring.h>
 
-#include "cmlogd_former.h"
 #include "cmlogd_pause.h"
 #include "cmlogd_spool.h"
 
 #define WAIT_MS		1000
-#define FORMER_WAIT_MS	50		/* nobody wakes for the other ring */
 #define PAUSE_NS	(200 * BASE_NS_PER_MS)
 #define RUN_DIR		"/run/tocsin"
 #define STATE_DIR	"/var/lib/tocsin"
@@ -35,7 +33,6 @@
 
 struct options {
 	const char *path;
-	const char *former;		/* read beside it */
 	bool to_stdout;
 };
 
@@ -105,9 +102,8 @@ static bool is_wanted(const struct logring_record *record)
 	return level < 0 || (record->priority & LOG_PRIMASK) <= level;
 }
 
-static void drain(const void *arg, struct logring *ring)
+static void drain(const struct options *options, struct logring *ring)
 {
-	const struct options *options = arg;
 	struct logring_record record;
 	u64 lost;
 
@@ -142,10 +138,8 @@ static int follow(const struct options *options)
 	}
 	base_notify("READY=1\nSTATUS=Logging for cmcld");
 	while (!stopping && logring_current(ring, options->path)) {
-		bool more = cmlogd_former(options->former, drain, options);
-
 		drain(options, ring);
-		logring_wait(ring, more ? FORMER_WAIT_MS : WAIT_MS);
+		logring_wait(ring, WAIT_MS);
 		base_notify("WATCHDOG=1");
 	}
 	drain(options, ring);
@@ -166,7 +160,7 @@ static const char usage[] =
 
 int main(int argc, char **argv)
 {
-	struct options options = { .path = LOGRING_PATH, .former = LOGRING_FORMER };
+	struct options options = { .path = LOGRING_PATH };
 	struct sigaction action = { .sa_handler = stop };
 	const char *path = NULL;
 	bool catalog = false, messages = false;
@@ -189,7 +183,6 @@ int main(int argc, char **argv)
 	}
 	if (path) {
 		options.path = path;
-		options.former = "";
 	} else if (cmlogd_spool_start(RUN_DIR, STATE_DIR)) {
 		fprintf(stderr, "cmlogd: cannot start a thread\n");
 		return 1;

@@ -206,9 +206,9 @@ static int map_writer(struct logring *ring)
 }
 
 /* Made by this user, for nobody else, and not by a second name of another file. */
-static int file_open(const char *path, int flags)
+static int file_open(const char *path)
 {
-	int fd = open(path, flags | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600), err = 0;
+	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600), err = 0;
 	struct stat st;
 
 	if (fd < 0)
@@ -231,15 +231,12 @@ int logring_open(const char *path, enum logring_role role, struct logring **out)
 
 	if (!ring)
 		return -ENOMEM;
-	ring->fd = file_open(path, role == LOGRING_HEIR ? O_RDWR : O_RDWR | O_CREAT);
+	ring->fd = file_open(path);
 	if (ring->fd < 0) {
 		err = ring->fd;
 		goto err_free;
 	}
-	if (role == LOGRING_HEIR)
-		err = map_written(ring);
-	else
-		err = role == LOGRING_WRITER ? map_writer(ring) : map_reader(ring);
+	err = role == LOGRING_WRITER ? map_writer(ring) : map_reader(ring);
 	if (err)
 		goto err_close;
 	*out = ring;
@@ -259,18 +256,6 @@ void logring_close(struct logring *ring)
 	munmap(ring->shared, sizeof(struct shared));
 	close(ring->fd);
 	free(ring);
-}
-
-bool logring_written(const char *path)
-{
-	int fd = file_open(path, O_RDWR);
-	bool written;
-
-	if (fd < 0)
-		return false;
-	written = file_lock(fd, false) == -EBUSY;
-	close(fd);
-	return written;
 }
 
 bool logring_current(const struct logring *ring, const char *path)

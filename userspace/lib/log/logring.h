@@ -13,9 +13,6 @@
 #include "core_env.h"
 
 #define LOGRING_PATH	"/run/tocsin/log"
-/* Where it once was, though every user can make files there: a cmcld that was started
- * before an update still writes to it. */
-#define LOGRING_FORMER	"/dev/shm/tocsin-log"
 #define LOGRING_CELLS	4096		/* a power of two */
 #define LOGRING_TEXT	480		/* bytes of text in a record */
 /* A LOGRING_PAUSE record is written at most so long before its t_ns. */
@@ -51,7 +48,6 @@ struct logring;
 enum logring_role {
 	LOGRING_WRITER,			/* one process: repairs after a dead one */
 	LOGRING_READER,
-	LOGRING_HEIR,			/* a reader that makes and changes no layout */
 };
 
 /**
@@ -66,9 +62,6 @@ enum logring_role {
  */
 int logring_open(const char *path, enum logring_role role, struct logring **ring);
 void logring_close(struct logring *ring);
-
-/* Has a living process this ring open as LOGRING_WRITER? */
-bool logring_written(const char *path);
 
 /**
  * logring_put - add a record

@@ -25,12 +25,8 @@ static void library_line(enum base_log_level level, const char *line)
 
 int cmcld_log_open(const char *path, const char *node)
 {
-	int err;
+	int err = path ? logring_open(path, LOGRING_WRITER, &ring) : 0;
 
-	/* A cmcld of before an update has the lock of the other ring. */
-	if (path && !strcmp(path, LOGRING_PATH) && logring_written(LOGRING_FORMER))
-		return -EBUSY;
-	err = path ? logring_open(path, LOGRING_WRITER, &ring) : 0;
 	if (err)
 		return err;
 	base_str_print(node_name, sizeof(node_name), "%s", node);
