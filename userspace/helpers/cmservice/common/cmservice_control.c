@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Requests to cmsrvassistd. One of an earlier release names no socket, and gets none. */
+/* Requests to cmsrvassistd. */
 #include "cmservice.h"
 
 #include <base/base_json.h>

@@ -14,7 +14,6 @@
 #include <assist/assist_agents.h>
 
 #define LOCAL_FILE	ASSIST_AGENTS "/attributes"
-/* A coordinator of release 0.4 does not open the table on demand. */
 #define OPEN_NS		(5 * BASE_NS_PER_S)
 
 json_t *crm_local_values(void)

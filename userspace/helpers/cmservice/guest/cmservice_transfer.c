@@ -68,9 +68,7 @@ int service_transfer_ask(const char *domain, const char *request, const char *se
 	results = nodes_call(utf8_pack("{s:s, s:s, s:i, s:O}", "domain", domain, "request", request,
 				       "timeout_s", (int)timeout_s, "nodes", names));
 	json_object_foreach(results, node, result) {
-		if (base_json_int(result, "code") == EOPNOTSUPP)
-			printf("%s earlier\n", node);
-		else if (json_object_get(result, "error"))
+		if (json_object_get(result, "error"))
 			printf("%s failed %s\n", node, base_json_text(result, "error"));
 		else
 			printf("%s %s\n", node, base_json_text(result, "answer"));

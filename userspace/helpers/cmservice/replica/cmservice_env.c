@@ -43,15 +43,11 @@ static void texts_print(FILE *out, const json_t *texts, const char *between)
 		fprintf(out, "%s%s", at ? between : "", json_string_value(text) ?: "");
 }
 
-/* A cmcld before 0.5 tells only one address. */
 static void all_addresses_print(FILE *out)
 {
 	for (u16 i = 0; i < replica_view.count; i++) {
-		const json_t *all = json_object_get(replica_instance(i), "addresses");
-
-		fprintf(out, "%s%s=%s", i ? " " : "", replica_node(1ULL << i),
-			all ? "" : base_json_text(replica_instance(i), "address"));
-		texts_print(out, all, ",");
+		fprintf(out, "%s%s=", i ? " " : "", replica_node(1ULL << i));
+		texts_print(out, json_object_get(replica_instance(i), "addresses"), ",");
 	}
 }
 

@@ -23,8 +23,8 @@
  *	stands for the connections of a socket with Accept=yes.
  * @named: the units that the package names. Each is a service of its own, and no member.
  * @others: what is pulled in and is no member
- * @parts: the members that a service has brought in. Up to 0.4 these were no members, so checks
- *	only warn of them, and packages may share them.
+ * @parts: the members that a service has brought in. Checks only warn of them, and packages may
+ *	share them.
  * @starts_named: the family starts one of @named
  */
 struct family {

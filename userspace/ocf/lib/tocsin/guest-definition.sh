@@ -10,7 +10,7 @@ uri_of() {
 peers() { "$TOCSIN_HELPER" --peers "${SG_PACKAGE:--}"; }
 
 # REQUEST SECONDS NODES. Prints a line for each node: its name, and then its answer (see
-# guest-state-peer.sh), "earlier" for release 0.5, or "failed REASON".
+# guest-state-peer.sh) or "failed REASON".
 peers_request() {
 	# shellcheck disable=SC2086
 	[ -z "$3" ] || "$TOCSIN_HELPER" --guest-ask "$domain" "$1" "$2" $3
@@ -43,28 +43,4 @@ definition_find() {
 		xml=$(definition_at "$origin" 2>/dev/null) && return
 	done
 	return 1
-}
-
-definition_first_note() {
-	given=$RECORDS/$OCF_RESOURCE_INSTANCE.given
-	sum=$(cksum <"$definition_file") && mkdir -p "$given" || return
-	[ -s "$given/.first" ] || echo "$sum" >"$given/.first"
-}
-
-# NODE. A node of release 0.5 knows no serial numbers, and gets the definition as it sends its own.
-# $given/NODE has the checksum that NODE needs no more. Only a change replaces a definition, so a
-# node that has missed an edit and then takes over does not undo it on the others.
-definition_give() {
-	definition_first_note || return
-	if [ "$(cat "$given/$1" 2>/dev/null || cat "$given/.first")" != "$sum" ]; then
-		definition_copy "$HERE" "$(uri_of "$1")" || return
-	elif [ -e "$given/$1" ]; then
-		return 0
-	else
-		names=$(virsh_at "$patience" "$(uri_of "$1")" list --all --persistent --name) ||
-			return
-		printf '%s\n' "$names" | grep -qxF "$domain" ||
-			definition_copy "$HERE" "$(uri_of "$1")" || return
-	fi
-	echo "$sum" >"$given/$1"
 }

@@ -166,7 +166,6 @@ state_prepare() {
 		definition_find || leave 1 "libvirt has no domain $domain; see virsh list --all"
 		said=$(definition_copy "$origin" "$HERE" 2>&1) || leave 1 "$said"
 	fi
-	earlier_firmware_follow "$answers"
 	unmark heir
 }
 

@@ -142,13 +142,6 @@ state_answer() {
 	esac
 }
 
-# A source of release 0.5 may have made a new TPM, with which the migration overwrites the real one.
-firmware_protect() {
-	files_locate "$definition_file"
-	file_back_up "$nvram" nvram
-	file_back_up "$tpm" tpm
-}
-
 # ANSWERS. On the target of a migration, installs the newest state that they name.
 state_catch_up() {
 	answers=$1 recorded=0.0
@@ -160,6 +153,5 @@ state_catch_up() {
 state_receive() {
 	unmark halting
 	state_catch_up "$(peers_request serial 4 "$(peers)")"
-	! printf '%s\n' "$answers" | grep -qx '[^ ]* earlier' || exclusively firmware_protect >&2
 	return 0
 }

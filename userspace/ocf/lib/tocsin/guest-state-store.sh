@@ -5,7 +5,6 @@
 #   installed      the serial number and digest of what libvirt had last, and its files' checksums
 #   hidden         libvirt lacks the list of snapshots because of a migration
 #   replaced/      backups of the files that an installation has replaced
-#   earlier.NODE   that node runs release 0.5
 # A bundle is the line "FORMAT SERIAL WRITER EDITORS DIGEST" and a compressed tar archive. EDITORS
 # says whose later changes count: "writer" or "all". A serial number is ERA.COUNT; 0.0 means none.
 # The functions of all guest-state-*.sh print the reason for a failure on the standard output.

@@ -12,7 +12,6 @@ URGENT_MS=30
 BATCH_MS=1500
 RETRY_MS=5000
 RECHECK_MS=3600000
-AWAITS_UPGRADE="its release of Tocsin takes no UEFI variables and no TPM; upgrade it"
 
 # Advances $serial. The clock puts a new era above those that only an absent node knows.
 serial_advance() {
@@ -30,14 +29,10 @@ serial_advance() {
 # Stores libvirt's state under the next serial number if it has changed.
 state_capture() {
 	is_writer && { ! has sending || qemu_lives; } || return 0
-	# A node of release 0.5 that takes over writes its changes into the others' libvirt.
-	set -- "$store"/earlier.*
-	if qemu_lives && [ ! -e "$1" ]; then next_editors=writer; else next_editors=all; fi
+	if qemu_lives; then next_editors=writer; else next_editors=all; fi
 	stored_verify
 	files_gather || return
 	stored_read
-	# The bundle's time must show that the guest has run here later than on such a node.
-	! has halting || [ ! -e "$1" ] || digest=-
 	has era && [ "$writer $editors $digest" = "$SG_NODE $next_editors $found_digest" ] && return
 	serial_advance
 	bundle_pack "$work/bundle" "$work/found" "$serial" $next_editors "$found_digest" &&
@@ -45,27 +40,11 @@ state_capture() {
 		echo "$serial $found_digest $uuid" | store_write installed
 }
 
-# NODE. Prints the answer for a node of release 0.5, which can only get the definition.
-earlier_serve() {
-	[ -e "$store/earlier.$1" ] || : >"$store/earlier.$1"
-	files_locate "$definition_file"
-	if ! said=$(definition_give "$1" 2>&1); then
-		failure_answer "$said"
-	elif [ -n "$nvram$tpm" ]; then
-		echo "failed $AWAITS_UPGRADE"
-	else
-		echo "defined $serial"
-	fi
-}
-
 # Reads answers to "take" or "install", acts on them, and prints them.
 answers_follow() {
 	while read -r node word rest; do
 		case $word in
-		earlier) printf '%s\n' "$node $(earlier_serve "$node" </dev/null)" && continue ;;
 		installed | stored)
-			# A new bundle overrules the files that the node had before its upgrade.
-			[ -e "$store/earlier.$node" ] && rm "$store/earlier.$node" && unmark era
 			# The guest runs here, so this node's state is the valid one.
 			is_newer "$rest" "$serial" && mark superseded "$rest" && unmark era
 			;;
@@ -139,7 +118,6 @@ change_await() {
 watcher_run() {
 	pid=$$
 	birth_read && mark watcher "$pid $birth"
-	definition_first_note
 	stamp=- wait_ms=0
 	while stamp_before=$stamp && { change_await $wait_ms || exit 1; } && is_writer; do
 		[ "$stamp $wait_ms" != "$stamp_before $RECHECK_MS" ] || unmark answers recorded
@@ -197,11 +175,9 @@ state_problems_print() {
 	while read -r line; do [ -z "$line" ] || printf '%s\n' "$line"; done <"$state.behind"
 }
 
-# cmdo --rolling waits for guest_state_behind to end, and would never get to the awaited upgrade.
-state_problems_sort() {
-	has behind || return 0
-	state_problems_print | grep -vF "$AWAITS_UPGRADE" | problem_of_lines guest_state_behind
-	state_problems_print | grep -F "$AWAITS_UPGRADE" | problem_of_lines guest_degraded
+# It starts no process while there are no problems.
+state_problems_report() {
+	! has behind || problem_of_lines guest_state_behind <"$state.behind"
 }
 
 has_snapshots() { [ -n "$(ls -A "$LIBVIRT_DATA/qemu/snapshot/$domain" 2>/dev/null)" ]; }
@@ -227,9 +203,7 @@ state_hand_over() {
 		;;
 	stored) return 0 ;;
 	# QEMU itself carries NVRAM and TPM, so the guest can also leave a node whose disk is full.
-	earlier | unstored)
-		[ "$answer" != earlier ] ||
-			said="its release of Tocsin takes no snapshots; upgrade it"
+	unstored)
 		patience=$PATIENT
 		! has_snapshots && said=$(definition_copy "$HERE" "$(uri_of "$1")" 2>&1) && return
 		;;

@@ -6,7 +6,7 @@
 #	SERIAL NAME = 'VALUE'
 #	SERIAL NAME		a reset
 #	SERIAL - LINE		of pg_hba.conf
-#	0 # SERIAL TIME GENERATION USER NODE DIFFERENCE		never due, not even in release 0.5
+#	0 # SERIAL TIME GENERATION USER NODE DIFFERENCE		never due
 # The attribute $BOOK names it as SERIAL-DIGEST.  The data know up to which serial they have it, so a
 # later edit by hand stays.
 

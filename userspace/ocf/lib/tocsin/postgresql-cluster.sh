@@ -128,12 +128,12 @@ scores_revoke() {
 	scores_write "$STALE_SCORE" "${others[@]}"
 }
 
-# addresses_find NODE: sets addresses.  The cmservice of 0.4 knows only the first.
+# addresses_find NODE: sets addresses.
 addresses_find() {
 	local pair
 
 	addresses=('')
-	for pair in $TOCSIN_ADDRESSES ${TOCSIN_ALL_ADDRESSES:-}; do
+	for pair in $TOCSIN_ALL_ADDRESSES; do
 		[[ $pair != "$1="?* ]] || IFS=, read -ra addresses <<<"${pair#*=}"
 	done
 }

@@ -127,7 +127,7 @@ nodes_ask() {
 		exec {fd}<&-
 		codes[$node]=${text##* } text=${text% *}
 		answers[$node]=${text%$'\n'}
-		among "${codes[$node]}" "0 $UNIMPLEMENTED $NO_SERVER $NO_ANSWER" || code=1
+		among "${codes[$node]}" "0 $NO_SERVER $NO_ANSWER" || code=1
 	done
 	return $code
 }
@@ -136,7 +136,6 @@ nodes_ask() {
 absence_print() {
 	case ${codes[$1]} in
 	0) return 1 ;;
-	"$UNIMPLEMENTED") echo "$1: runs an earlier release${2:+, and gets the change when it is upgraded}" ;;
 	"$NO_SERVER") echo "$1: runs no server${2:-}" ;;
 	"$NO_ANSWER") echo "$1: does not answer${2:-}" ;;
 	*) echo "$1: ${answers[$1]}" ;;
@@ -240,7 +239,7 @@ change_refuse() {
 	local node text place='line ([0-9]+) of configuration file "pg_hba.conf"'
 
 	for node in $TOCSIN_NODES; do
-		among "${codes[$node]}" "0 $UNIMPLEMENTED $NO_SERVER $NO_ANSWER" && continue
+		among "${codes[$node]}" "0 $NO_SERVER $NO_ANSWER" && continue
 		text=${answers[$node]}
 		while [[ $1 && $text =~ $place ]]; do
 			text=${text/"${BASH_REMATCH[0]}"/"line $((BASH_REMATCH[1] - shift)) of ${1//\"/}"}

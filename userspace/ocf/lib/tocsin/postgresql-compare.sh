@@ -39,7 +39,7 @@ answer_give() {
 	attributes["$me/has"]=$answer
 }
 
-# answers_await PATTERN: sets asked.  A node of an earlier release never answers, and has no "has".
+# answers_await PATTERN: sets asked.  It does not wait for a node that has never answered.
 answers_await() {
 	local node given late=1 begin=$SECONDS
 

@@ -118,7 +118,7 @@ effect_add() {
 }
 
 # Sets differences and risks from the answers to node_compare.  If no node could compare a setting,
-# for example because the servers run release 0.5, its value is taken as it was typed.
+# its value is taken as it was typed.
 effects_gather() {
 	local node row name old new compared='' rows=()
 	local -A nodes_of=() seen=() unit_of=()
