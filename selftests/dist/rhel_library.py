@@ -18,7 +18,7 @@ OBJECTS = TOP / "build/packaged/rhel"
 # Of /usr/include, everything but the C library and the kernel.  libxml2 includes ICU's unicode/.
 HEADERS = ("gnutls", "jansson.h", "jansson_config.h", "libkdumpfile", "libmnl", "libmount",
            "libxml2/libxml", "microhttpd.h", "net-snmp", "openssl", "protobuf-c", "systemd",
-           "unicode", "urcu", "urcu.h")
+           "unicode", "unistr.h", "unistring", "unitypes.h", "urcu", "urcu.h")
 # The flags of its rpm that change what the compiler accepts; -O1 is enough for them.
 CFLAGS = "-O1 -Werror=format-security -Wp,-D_FORTIFY_SOURCE=2 -fstack-protector-strong"
 

@@ -103,7 +103,7 @@ def stored():
     with place() as (top, run):
         shutil.copy(f"{HERE}/cmclconfig.c6d6d4b", top / "cmclconfig")
         status = json.loads(run("cmviewcl", "-s", "config", "-f", "json"))
-        assert [one["description"] for one in status["packages"]] == ["Büro"], status
+        assert [one["description"] for one in status["packages"]] == ["B\ufffdro"], status
         assert "USER_NAME ann,bob,ANY_USER" in lines(run("cmgetconf"))
         run("cmgetconf", "-p", "latin", "out")
         text = (top / "out").read_bytes()

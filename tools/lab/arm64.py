@@ -2,6 +2,7 @@
 """What a micro VM on arm64 needs beside its kernel. The host's dpkg does not learn of it."""
 import subprocess
 import tempfile
+import zlib
 from pathlib import Path
 
 from . import cpio, kmods, qemu
@@ -10,13 +11,14 @@ QEMU = ("qemu-system-aarch64", "-accel", "tcg,thread=multi", "-cpu", "neoverse-n
         "-machine", "virt,gic-version=3")
 CONSOLE = "ttyAMA0"
 SUITE = "trixie"    # as the kernel's, whose compiler links with these libraries
-PACKAGES = ("busybox-static", "util-linux", "libc6", "libc6-dev", "linux-libc-dev", "libmnl-dev")
+PACKAGES = ("busybox-static", "util-linux", "libc6", "libc6-dev", "linux-libc-dev", "libmnl-dev",
+            "libunistring-dev")
 LIBRARIES = "usr/lib/aarch64-linux-gnu"
 
 
 def root() -> str:
     """A directory with the files of PACKAGES. The first call needs the network."""
-    path = Path(qemu.cache_dir(), f"arm64-{SUITE}")
+    path = Path(qemu.cache_dir(), f"arm64-{SUITE}-{zlib.crc32(repr(PACKAGES).encode()):x}")
     with qemu.Lock(f"{path}.lock"):
         if not path.is_dir():
             with tempfile.TemporaryDirectory(dir=path.parent) as top:

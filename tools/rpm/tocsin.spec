@@ -25,7 +25,7 @@ Source0:	tocsin-%{version}.tar.gz
 
 BuildRequires:	make pkgconfig %{tool_packages}
 BuildRequires:	/usr/bin/protoc-gen-c
-BuildRequires:	net-snmp-devel
+BuildRequires:	libunistring-devel net-snmp-devel
 BuildRequires:	pkgconfig(gnutls) pkgconfig(jansson) pkgconfig(libkdumpfile)
 BuildRequires:	pkgconfig(libmicrohttpd) pkgconfig(libmnl) pkgconfig(libprotobuf-c)
 BuildRequires:	pkgconfig(libsystemd) pkgconfig(liburcu) pkgconfig(libxml-2.0) pkgconfig(mount)

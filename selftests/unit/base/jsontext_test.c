@@ -25,15 +25,15 @@ static void texts_are_repaired(void **state)
 {
 	json_t *object = json_object();
 
-	dumps_as(utf8_string("B\xfcro"), "\"Büro\"");
+	dumps_as(utf8_string("B\xfcro"), "\"B\ufffdro\"");
 	dumps_as(utf8_string("Büro €"), "\"Büro €\"");
 	dumps_as(utf8_stringn("a\0b\x9b", 4), "\"a\ufffdb\ufffd\"");
-	dumps_as(utf8_sprintf("%.2s", "aü"), "\"aÃ\"");
-	dumps_as(utf8_pack("{s:s,s:[s+]}", "\xe4", "\xf6", "k", "\xfc", "\xdf"),
-		 "{\"ä\":\"ö\",\"k\":[\"üß\"]}");
-	dumps_as(utf8_loadb("[\"\xfc\"]", 5, 0), "[\"ü\"]");
+	dumps_as(utf8_sprintf("%.2s!", "aü"), "\"a\ufffd!\"");
+	dumps_as(utf8_pack("{s:s,s:[s+,i,s*]}", "a\xe4", "b\xf6", "k", "\xfc", "ü", 1, "\xe2\x82"),
+		 "{\"a\ufffd\":\"b\ufffd\",\"k\":[\"\ufffdü\",1,\"\ufffd\"]}");
+	dumps_as(utf8_loadb("[\"\xfc\"]", 5, 0), "[\"\ufffd\"]");
 	assert_int_equal(utf8_object_set_new(object, "\xe4", json_true()), 0);
-	dumps_as(object, "{\"ä\":true}");
+	dumps_as(object, "{\"\ufffd\":true}");
 }
 
 /* All sequences of up to four of the bytes at which the rules of UTF-8 change. */
@@ -64,6 +64,7 @@ static void same(json_t *ours, json_t *theirs)
 	json_decref(theirs);
 }
 
+#define EIGHT(n) (n), (n) + 1, (n) + 2, (n) + 3, (n) + 4, (n) + 5, (n) + 6, (n) + 7
 #define PACKS_ALIKE(...) same(utf8_pack(__VA_ARGS__), json_pack(__VA_ARGS__))
 
 static void formats_are_those_of_jansson(void **state)
@@ -74,15 +75,17 @@ static void formats_are_those_of_jansson(void **state)
 		    "d", 2, "e");
 	PACKS_ALIKE("{s:s?,s:s*,s:o*,s:O?,s:s*}", "a", NULL, "b", NULL, "c", NULL, "d", NULL, "e",
 		    "x");
-	PACKS_ALIKE("[s*,s%,s++,{},[[]],o,O]", NULL, "abc", (size_t)2, "a", "b", "c",
-		    json_integer(1), kept);
+	PACKS_ALIKE("[s*,s++,{},[[]],o,O]", NULL, "a", "b", "c", json_integer(1), kept);
+	PACKS_ALIKE("[iiiiiiii iiiiiiii iiiiiiii iiiiiiii iiiiiiii iiiiiiii iiiiiiii iiiiiiii]",
+		    EIGHT(0), EIGHT(8), EIGHT(16), EIGHT(24), EIGHT(32), EIGHT(40), EIGHT(48),
+		    EIGHT(56));
 	/* A failure drops the references that it was given. */
 	PACKS_ALIKE("{s:o,s:s,s:o}", "a", json_incref(kept), "b", NULL, "c", json_incref(kept));
 	PACKS_ALIKE("{s:o}", NULL, json_incref(kept));
 	PACKS_ALIKE("[o]", NULL);
 	PACKS_ALIKE("{s:i", "a", 1);
 	PACKS_ALIKE("[x]");
-	PACKS_ALIKE("ii", 1, 2);
+	PACKS_ALIKE("ss", "a", "b");
 	assert_int_equal(kept->refcount, 1);
 }
 

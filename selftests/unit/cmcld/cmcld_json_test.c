@@ -304,8 +304,8 @@ static void no_text_hides_a_package(void **state)
 	conf->pool_used += 6;
 	world->status = cmcld_json_status(world->snapshot, world->paths);
 	web = json_array_get(json_object_get(world->status, "packages"), 0);
-	assert_string_equal(text_of(web, "description"), "/Büro");
-	assert_string_equal(text_of(web, "run_script"), "/Büro");
+	assert_string_equal(text_of(web, "description"), "/B\ufffdro");
+	assert_string_equal(text_of(web, "run_script"), "/B\ufffdro");
 }
 
 static void holds_are_told(void **state)

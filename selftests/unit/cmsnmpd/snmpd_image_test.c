@@ -135,7 +135,7 @@ static void configuration_is_served_without_cmcld(void **unused)
 	is_text(own("1.1.1.0", NULL, NULL), "demo");
 	is_number(own("1.2.1.2", "n1", NULL), 2);		/* its cmcld has ended */
 	is_number(own("1.2.1.2", "n3", NULL), 3);
-	is_text(own("1.3.1.2", "web", NULL), "Büro");
+	is_text(own("1.3.1.2", "web", NULL), "B\ufffdro");
 	is_number(own("1.3.1.3", "web", NULL), 9);
 	is_number(own("1.4.1.4", "web", "httpd"), -1);
 	is_text(own("1.6.1.3", "n2", "192.0.2.2"), "192.0.2.0/24");

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "base_utf8.h"
 
-#include <stdbool.h>
-
 #define ESCAPE	0x1b
 
 /* Bytes of the sequence at @at that sets a colour, moves the cursor or gives a title; or 0. */
@@ -27,37 +25,46 @@ static size_t escape_size(const unsigned char *at, size_t length)
 }
 
 /* C0 and C1, the separators of lines, and the marks that turn the direction of writing. */
-static bool is_control(const unsigned char *at, size_t size)
+static bool is_control(ucs4_t letter)
 {
-	if (size == 1)
-		return (*at < ' ' && *at != '\n') || *at == 0x7f;
-	if (size == 2)
-		return *at == 0xc2 && at[1] < 0xa0;
-	return *at == 0xe2 && ((at[1] == 0x80 && at[2] >= 0xa8 && at[2] <= 0xae) ||
-			       (at[1] == 0x81 && at[2] >= 0xa6 && at[2] <= 0xa9));
+	return letter < ' ' || (letter >= 0x7f && letter <= 0x9f) ||
+	       (letter >= 0x2028 && letter <= 0x202e) || (letter >= 0x2066 && letter <= 0x2069);
 }
 
-size_t base_utf8_clean(char *text, size_t length)
+/* @plain: as base_utf8_plain(), else as base_utf8_clean().  Return: the new length. */
+static size_t filter(char *text, size_t length, bool plain)
 {
 	size_t used = 0, size;
 
-	length = base_utf8_whole(text, length);
 	for (size_t i = 0; i < length; i += size) {
-		const unsigned char *at = (const unsigned char *)text + i;
+		const uint8_t *at = (const uint8_t *)text + i;
+		ucs4_t letter;
+		int valid;
 
 		size = *at ? escape_size(at, length - i) : 1;
-		if (size)
+		if (size && (!plain || (at[1] == '[' && at[size - 1] == 'm')))
 			continue;
-		size = base_utf8_size(text + i, length - i);
-		if (size && !is_control(at, size)) {
+		valid = u8_mbtoucr(&letter, at, length - i);
+		size = valid > 0 ? (size_t)valid : 1;
+		if (valid > 0 && (!is_control(letter) || *at == '\n' || (plain && *at == '\t'))) {
 			memmove(text + used, at, size);
 			used += size;
 		} else {
 			text[used++] = *at == '\t' || *at == '\r' ? ' ' : '?';
-			size = size ?: 1;
 		}
 	}
 	return used;
+}
+
+size_t base_utf8_clean(char *text, size_t length)
+{
+	return filter(text, base_utf8_whole(text, length), false);
+}
+
+char *base_utf8_plain(char *text)
+{
+	text[filter(text, strlen(text), true)] = '\0';
+	return text;
 }
 
 char *base_utf8_line(char *text)

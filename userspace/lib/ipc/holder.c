@@ -77,9 +77,10 @@ int holder_take(const struct holder *holder, const char *what_for,
 
 	for (;;) {
 		/* cmcld takes names of up to 39 characters. */
-		err = ask(holder, "hold", utf8_pack("{s:s,s:s,s:s%,s:s}", "kind", holder->kind,
-						    "id", holder->id, "name", holder->name,
-						    strnlen(holder->name, 39), "for", what_for),
+		err = ask(holder, "hold", utf8_pack("{s:s,s:s,s:o,s:s}", "kind", holder->kind,
+						    "id", holder->id, "name",
+						    utf8_sprintf("%.39s", holder->name),
+						    "for", what_for),
 			  &reply);
 		if (err != -EBUSY || base_clock_ns() - start_ns > SILENCE_NS ||
 		    !soon_free(holder))

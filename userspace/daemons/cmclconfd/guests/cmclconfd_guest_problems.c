@@ -19,7 +19,8 @@ static void file_read(json_t *list, const char *path)
 	if (base_file_read(path, FILE_MAX, &text) < 0)
 		return;
 	for (char *rest = text; rest && *rest; ) {
-		json_t *problem = utf8_pack("{s:s%}", "package", name, strcspn(name, ":"));
+		json_t *problem = utf8_pack("{s:o}", "package",
+					    utf8_stringn(name, strcspn(name, ":")));
 		char *line = strsep(&rest, "\n");
 
 		for (size_t i = 0; line && i < sizeof(fields) / sizeof(fields[0]); i++) {

@@ -10,7 +10,7 @@
 /* A call of one of these may wait for the root disk.  The play locked-memory would detect it. */
 static const char *const unused[] = {
 	/* GnuTLS needs them for smart cards, passwords and host names, not for pre-shared keys. */
-	"/libp11-kit.so", "/libunistring.so", "/libidn2.so",
+	"/libp11-kit.so", "/libidn2.so",
 	/* libsystemd needs them for journal files, not for sd_event and sd_notify. */
 	"/libgcrypt.so", "/libgpg-error.so", "/liblzma.so", "/libzstd.so", "/liblz4.so",
 	/* libmount needs them to mount, and to find the device of /dev/root. */
@@ -27,13 +27,17 @@ static bool is_unused(const char *path)
 
 static int library_release(struct dl_phdr_info *library, size_t size, void *arg)
 {
-	if (!is_unused(library->dlpi_name))
+	/* cmcld calls libunistring's decoder, which needs none of its large tables. */
+	bool keeps_code = strstr(library->dlpi_name, "/libunistring.so");
+	unsigned int kept = PF_W | (keeps_code ? PF_X : 0);
+
+	if (!keeps_code && !is_unused(library->dlpi_name))
 		return 0;
 	for (int i = 0; i < library->dlpi_phnum; i++) {
 		const ElfW(Phdr) *segment = &library->dlpi_phdr[i];
 
 		/* The first segment has the symbols, which lazy binding searches in any thread. */
-		if (segment->p_type == PT_LOAD && segment->p_offset && !(segment->p_flags & PF_W))
+		if (segment->p_type == PT_LOAD && segment->p_offset && !(segment->p_flags & kept))
 			cmcld_pages_release((void *)(library->dlpi_addr + segment->p_vaddr),
 					    segment->p_memsz);
 	}
