@@ -180,7 +180,7 @@ $(B)/sbin/tocsin: $(patsubst %.c,$(B)/obj/%.o,$(CMD_SRC)) $(LIBS)
 # No other program is to need libxml2, and the ICU libraries that it brings along.
 $(B)/obj/cmd/import/base/import_xml.o: private ALL_CFLAGS += \
 	$(patsubst -I%,-isystem %,$(call libraries,--cflags,libxml-2.0))
-IMPORT_FRAME := cmd/frame/cmd_front.c cmd/frame/cmd_plain.c cmd/frame/cmd_foreign.c
+IMPORT_FRAME := cmd/frame/cmd_front.c cmd/frame/cmd_foreign.c
 $(B)/sbin/cmimport: $(patsubst %.c,$(B)/obj/%.o,$(IMPORT_SRC) $(IMPORT_FRAME)) $(LIBS)
 	@mkdir -p $(@D)
 	$(LINK) $(or $(shell $(PKG_CONFIG) --libs libxml-2.0 2>/dev/null),-lxml2)

@@ -341,7 +341,7 @@ static void text_of_scripts_stays_text(void **state)
 	assert_int_equal(pass(20), 1);
 	mail = alert_mail(json_array_get(sent, 0), json_object_get(settings, "mail"));
 	assert_non_null(strstr(mail, "\nSubject: =?UTF-8?Q?=5Bdemo=5D_web_"));
-	assert_non_null(strstr(mail, "B=C3=BCro??Bcc: other"));
+	assert_non_null(strstr(mail, "B=C3=BCro  Bcc: other"));
 	assert_null(strstr(mail, "\nBcc"));
 	assert_null(strpbrk(mail, "\r\033"));
 	free(mail);

@@ -29,7 +29,7 @@ static void no_short_text_keeps_an_escape(void **state)
 
 		for (int at = 0; at < 6; at++)
 			text[at] = bytes[number >> 3 * at & 7];
-		assert_null(strchr(cmd_plain(text), '\033'));
+		assert_null(strchr(base_utf8_plain(text), '\033'));
 		assert_null(strstr(text, "\xc2\x9b"));
 	}
 }

@@ -39,13 +39,9 @@ bool drill_is_below(const char *path, const char *directory)
 
 void drill_fact_add(json_t *facts, const char *kind, const char *name, const char *value)
 {
-	/* utf8_string() repairs text that is not UTF-8. */
-	json_auto_t *key = utf8_string(name);
-
 	if (!json_object_get(facts, kind))
 		utf8_object_set_new(facts, kind, json_object());
-	utf8_object_set_new(json_object_get(facts, kind), json_string_value(key),
-			    utf8_string(value));
+	utf8_object_set_new(json_object_get(facts, kind), name, utf8_string(value));
 }
 
 const char *drill_fact(const json_t *facts, const char *kind, const char *name)

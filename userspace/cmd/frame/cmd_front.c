@@ -2,7 +2,6 @@
 /* What all commands share at the terminal: options, messages, questions. */
 #include "cmd.h"
 #include "cmd_foreign.h"
-#include "cmd_plain.h"
 
 #include <ctype.h>
 #include <stdarg.h>
@@ -10,6 +9,7 @@
 #include <string.h>
 #include <sys/ioctl.h>
 #include <time.h>
+#include <base/base_utf8.h>
 #include <base/version.h>
 #include <unistd.h>
 
@@ -32,7 +32,7 @@ static void complain(const char *format, va_list args)
 		text = NULL;
 	cmd_progress_end();
 	fflush(stdout);
-	fprintf(stderr, "%s: %s\n", cmd_name, text ? cmd_plain(text) : "out of memory");
+	fprintf(stderr, "%s: %s\n", cmd_name, text ? base_utf8_plain(text) : "out of memory");
 	free(text);
 }
 
@@ -214,7 +214,7 @@ void cmd_progress(const char *format, ...)
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
-	cmd_plain(text);
+	base_utf8_plain(text);
 	if (!terminal) {
 		progress_line(text);
 		return;

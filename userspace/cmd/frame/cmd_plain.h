@@ -3,15 +3,10 @@
 #ifndef TOCSIN_CMD_PLAIN_H
 #define TOCSIN_CMD_PLAIN_H
 
+#include <base/base_utf8.h>
 #include <base/jsontext.h>
 
-/*
- * Drops the sequences that set colours, turns a carriage return into a blank, and the other
- * control characters of UTF-8 into '?', except for tab and line feed. Return: @text.
- */
-char *cmd_plain(char *text);
-
-/* The same for all strings in @value, which may be NULL. Unchanged strings keep their address. */
+/* base_utf8_plain() for all strings in @value, or NULL. Unchanged strings keep their address. */
 void cmd_plain_json(json_t *value);
 
 #endif

@@ -10,6 +10,7 @@
 
 #include <base/base_lines.h>
 #include <base/base_save.h>
+#include <base/base_utf8.h>
 
 #define DIRECTORY	"imported"
 #define REPORT		"report.txt"
@@ -90,7 +91,8 @@ static int read_error(const char *path, ssize_t error, int max)
 
 static int tree_error(const char *path, struct tree *tree)
 {
-	return cmd_error("%s: %s", path, arena_printable(tree->arena, tree->fault));
+	return cmd_error("%s: %s", path,
+			 base_utf8_line(arena_print(tree->arena, "%s", tree->fault)));
 }
 
 static ssize_t input_read(char **text)

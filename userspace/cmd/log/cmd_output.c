@@ -2,12 +2,13 @@
 #include "cmd_output.h"
 #include "cmd.h"
 #include "cmd_events.h"
-#include "cmd_plain.h"
 
 #include <stdlib.h>
 #include <time.h>
 #include <unistd.h>
 #include <status/output.h>
+
+#include <base/base_utf8.h>
 
 /* Each line of an entry gets the prefix, so that no text can pass for another node's. */
 static void text_print(const json_t *line)
@@ -20,10 +21,11 @@ static void text_print(const json_t *line)
 	if (localtime_r(&seconds, &when))
 		strftime(clock, sizeof(clock), "%F %T", &when);
 	base_str_print(program, sizeof(program), "%s", base_json_text(line, "program"));
-	program[strcspn(cmd_plain(program), "\n")] = '\0';
+	program[strcspn(base_utf8_plain(program), "\n")] = '\0';
 	while (rest && *rest)
 		printf("%s%c %s %s: %s\n", clock, base_json_flag(line, "estimated") ? '~' : ' ',
-		       base_json_text(line, "node"), program, cmd_plain(strsep(&rest, "\n")));
+		       base_json_text(line, "node"), program,
+		       base_utf8_plain(strsep(&rest, "\n")));
 	free(text);
 }
 

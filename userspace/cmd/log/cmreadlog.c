@@ -3,7 +3,6 @@
 #include "cmd.h"
 #include "cmd_events.h"
 #include "cmd_output.h"
-#include "cmd_plain.h"
 
 #include <ctype.h>
 #include <errno.h>
@@ -12,6 +11,7 @@
 #include <time.h>
 #include <base/base_json.h>
 #include <base/base_level.h>
+#include <base/base_utf8.h>
 #include <status/output.h>
 #include <status/story.h>
 #include <unistd.h>
@@ -103,7 +103,7 @@ static void print_text(const json_t *event)
 		snprintf(text, sizeof(text), "%s", base_json_text(event, "text"));
 	else if (!story_event_words(event, text, sizeof(text)))
 		return;
-	for (char *at = cmd_plain(text); *at; at++)
+	for (char *at = base_utf8_plain(text); *at; at++)
 		if (*at == '\n' || *at == '\t')
 			*at = '?';
 	if (localtime_r(&seconds, &when))

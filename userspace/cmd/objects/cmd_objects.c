@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_objects.h"
-#include "cmd_plain.h"
 
 #include <ctype.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+
+#include <base/base_utf8.h>
 
 #define COLUMNS_MAX	64
 
@@ -49,7 +50,7 @@ static char *text_of(const json_t *value)
 	for (char *at = text; at && *at; at++)
 		if (iscntrl((unsigned char)*at))
 			*at = ' ';
-	return text ? cmd_plain(text) : NULL;
+	return text ? base_utf8_plain(text) : NULL;
 }
 
 /* As people read it: times of the clock on the wall. */
@@ -69,11 +70,7 @@ static char *shown_of(const char *name, const json_t *value)
 /* Characters, not bytes. */
 static int width_of(const char *text)
 {
-	int width = 0;
-
-	for (; *text; text++)
-		width += (*text & 0xc0) != 0x80;
-	return width;
+	return (int)u8_mbsnlen((const uint8_t *)text, strlen(text));
 }
 
 static void cell(FILE *out, const char *text, int width, bool last)

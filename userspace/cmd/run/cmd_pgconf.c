@@ -2,7 +2,6 @@
 #include "cmd_pgconf.h"
 #include "cmd.h"
 #include "cmd_cluster.h"
-#include "cmd_plain.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -10,6 +9,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <base/base_utf8.h>
 #include <base/child_start.h>
 #include <conf/conf_agent.h>
 #include <conf/conf_replica.h>
@@ -149,7 +149,7 @@ int cmd_pgconf_call(const struct conf *conf, const struct conf_package *package,
 
 json_t *cmd_pgconf_difference(const struct conf_package *package, char *line)
 {
-	return utf8_sprintf("package %s: %s", package->name, cmd_plain(line));
+	return utf8_sprintf("package %s: %s", package->name, base_utf8_plain(line));
 }
 
 static struct plan plan_show(const struct conf_package *package, char *text, FILE *stream)

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
+#include <unistr.h>
 
 /* A screen of its own, no cursor; and back. */
 static const char enter[] = "\033[?1049h\033[?25l";
@@ -88,7 +89,7 @@ void screen_close(void)
 static const char *draw_line(FILE *out, const char *text, int columns)
 {
 	for (; *text && *text != '\n'; text++) {
-		bool first = ((unsigned char)*text & 0xc0) != 0x80;
+		bool first = u8_strmblen((const uint8_t *)text) > 0;
 
 		if (first && --columns <= 0)
 			break;

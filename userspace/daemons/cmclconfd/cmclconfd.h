@@ -114,9 +114,6 @@ bool clconfd_args(struct ipc_request *request, json_t *args, const char *format,
 int clconfd_exec(const char *const *argv, const char *const *env, u64 timeout_ns,
 		 char said[CLCONFD_SAID_MAX]);
 
-/* A text from outside; bytes that are no letters become '?'. */
-json_t *clconfd_text(const char *text);
-
 /* Operations for every node, and those for this node's commands only. */
 extern const struct ipc_op clconfd_node_ops[];
 extern const struct ipc_op clconfd_cluster_ops[];

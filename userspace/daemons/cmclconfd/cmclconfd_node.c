@@ -54,7 +54,7 @@ static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 		return ipc_reply_result(request, utf8_pack("{s:s}", "version", TOCSIN_VERSION));
 	state = clconfd_state(arg);
 	if (installed_kmod_error(daemon->options.run, why))
-		json_object_set_new(state, "module_error", clconfd_text(why));
+		json_object_set_new(state, "module_error", utf8_string(why));
 	json_object_set_new(state, "detached", clconfd_detached_here(arg) ?: json_null());
 	json_object_set_new(state, "installed", utf8_string(clconfd_installed_version()));
 	ipc_reply_result(request, state);

@@ -56,17 +56,3 @@ int clconfd_exec(const char *const *argv, const char *const *env, u64 timeout_ns
 	free(run.output);
 	return code;
 }
-
-json_t *clconfd_text(const char *text)
-{
-	json_t *value = utf8_string(text);
-	char *copy = value ? NULL : strdup(text);
-
-	if (!copy)
-		return value ? value : utf8_string("");
-	for (char *c = copy; *c; c++)
-		*c = *c & 0x80 ? '?' : *c;
-	value = utf8_string(copy);
-	free(copy);
-	return value;
-}

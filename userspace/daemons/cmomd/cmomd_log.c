@@ -9,6 +9,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <base/base_utf8.h>
+
 #define FILE_MAX	(10 * 1024 * 1024)
 #define LINE_BYTES	2048
 
@@ -55,9 +57,7 @@ static void line_write(const char *text)
 	size += (size_t)snprintf(line + size, sizeof(line) - size, ".%03d %s",
 				 (int)(now.tv_nsec / 1000000), text);
 	/* What clients sent stays one line. */
-	for (char *at = line; *at; at++)
-		if ((unsigned char)*at < ' ' || *at == 0x7f)
-			*at = ' ';
+	size = strlen(base_utf8_line(line));
 	line[size++] = '\n';
 	if (write(file_fd, line, size) > 0)
 		rotate();

@@ -5,16 +5,7 @@
 
 void snmpd_trap_text(char *out, size_t size, const char *text)
 {
-	size_t length = strlen(text);
-
-	if (length >= size) {
-		length = size - 1;
-		/* Not within a character of UTF-8. */
-		while (length && ((unsigned char)text[length] & 0xc0) == 0x80)
-			length--;
-	}
-	memcpy(out, text, length);
-	out[length] = '\0';
+	base_str_print(out, size, "%s", text);
 }
 
 struct snmpd_trap snmpd_trap_new(const json_t *state, enum snmpd_event event)

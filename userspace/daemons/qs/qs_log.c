@@ -2,6 +2,7 @@
 #include "qs_log.h"
 
 #include <base/base.h>
+#include <base/base_utf8.h>
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -16,16 +17,13 @@ void qs_log(enum qs_log_weight weight, const char *about, const char *format, ..
 	time_t now = time(NULL);
 	struct tm tm;
 	va_list args;
-	char *at;
 
 	va_start(args, format);
 	if (vsnprintf(text, sizeof(text), format, args) < 0)
 		text[0] = '\0';
 	va_end(args);
 	/* Names in it come from the network: a message stays one line. */
-	for (at = text; *at; at++)
-		if ((unsigned char)*at < ' ' || *at == 0x7f)
-			*at = ' ';
+	base_utf8_line(text);
 	localtime_r(&now, &tm);
 	strftime(stamp, sizeof(stamp), "%b %d %H:%M:%S", &tm);
 	base_str_print(line, sizeof(line), "%s:%d:%s:%s\n", stamp, (int)weight, about, text);

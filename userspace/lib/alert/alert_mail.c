@@ -4,6 +4,7 @@
 
 #include <ctype.h>
 #include <stdlib.h>
+#include <unistr.h>
 
 #define COLUMNS		76
 
@@ -22,7 +23,7 @@ static void write_encoded(FILE *out, const char *text)
 
 	fputs("=?UTF-8?Q?", out);
 	for (const u8 *at = (const u8 *)text; *at; at++) {
-		if (used > 40 && (*at & 0xc0) != 0x80) {
+		if (used > 40 && u8_strmblen(at) > 0) {
 			fputs("?=\n =?UTF-8?Q?", out);
 			used = 0;
 		}

@@ -8,6 +8,8 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
+#include <base/base_utf8.h>
+
 /* Of each list; the rest is only counted. */
 #define ITEMS_MAX	50
 /* Of the packages of all incidents together. */
@@ -17,17 +19,12 @@
 #define SUBJECT_BYTES	150
 #define DRILL		"Drill: "
 
-/* Cuts between two characters. Control characters, which scripts may have printed, become '?'. */
+/* Makes @text one line of at most @most bytes, without the control characters of scripts. */
 static void tame(char *text, size_t most)
 {
-	if (strlen(text) > most) {
-		for (most -= 3; most && (text[most] & 0xc0) == 0x80;)
-			most--;
-		memcpy(text + most, "...", 4);
-	}
-	for (; *text; text++)
-		if ((unsigned char)*text < ' ' || *text == 0x7f)
-			*text = '?';
+	if (strlen(text) > most)
+		memcpy(text + base_utf8_whole(text, most - 3), "...", 4);
+	base_utf8_line(text);
 }
 
 static void __attribute__((format(printf, 2, 3))) line(FILE *out, const char *format, ...)

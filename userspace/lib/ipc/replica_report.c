@@ -23,9 +23,7 @@ static const struct replica_report empty = { .number = { -1, -1, -1 } };
 
 void replica_report_text(char *out, size_t size, const char *text)
 {
-	json_auto_t *string = utf8_string(text);
-
-	base_str_print(out, size, "%s", json_string_value(string) ?: "");
+	base_str_print(out, size, "%s", text ?: "");
 	base_utf8_line(out);
 }
 

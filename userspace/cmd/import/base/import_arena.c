@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "import_arena.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -52,27 +51,6 @@ char *arena_print(struct arena *arena, const char *format, ...)
 	text = arena_vprint(arena, format, args);
 	va_end(args);
 	return text;
-}
-
-/* U+0080 to U+009F in UTF-8. */
-static bool is_high_control(const unsigned char *at)
-{
-	return at[0] == 0xc2 && at[1] >= 0x80 && at[1] <= 0x9f;
-}
-
-char *arena_printable(struct arena *arena, const char *text)
-{
-	char *result = arena_take(arena, 4 * strlen(text) + 1), *to = result;
-
-	for (const unsigned char *at = (const unsigned char *)text; *at; at++) {
-		if (is_high_control(at))
-			to += snprintf(to, 5, "\\x%02x", *++at);
-		else if (*at < ' ' || *at == 0x7f)
-			to += snprintf(to, 5, "\\x%02x", *at);
-		else
-			*to++ = (char)*at;
-	}
-	return result;
 }
 
 void arena_free(struct arena *arena)

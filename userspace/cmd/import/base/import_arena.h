@@ -17,8 +17,6 @@ char *arena_print(struct arena *arena, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 char *arena_vprint(struct arena *arena, const char *format, va_list args)
 	__attribute__((format(printf, 2, 0)));
-/* @text with \xNN for each control character: it stays one line, and is safe for a terminal. */
-char *arena_printable(struct arena *arena, const char *text);
 void arena_free(struct arena *arena);
 
 #endif

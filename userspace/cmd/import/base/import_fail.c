@@ -6,11 +6,13 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include <base/base_utf8.h>
+
 #define WORK_MAX	2000000
 
 void import_fail(struct import *im, const struct element *element, const char *format, ...)
 {
-	const char *text;
+	char *text;
 	va_list args;
 
 	if (im->result->fault)
@@ -20,7 +22,7 @@ void import_fail(struct import *im, const struct element *element, const char *f
 	va_end(args);
 	if (element)
 		text = arena_print(im->arena, "line %u of the CIB: %s", element->line, text);
-	im->result->fault = arena_printable(im->arena, text);
+	im->result->fault = base_utf8_line(text);
 }
 
 bool import_spend(struct import *im, unsigned int steps)

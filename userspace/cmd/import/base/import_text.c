@@ -8,6 +8,8 @@
 
 #include <conf/conf_out.h>
 
+#include <base/base_utf8.h>
+
 #define VALUE_COLUMN	24
 
 static void *grown(struct import *im, const void *old, size_t used, size_t size)
@@ -43,7 +45,7 @@ void import_comment(struct import *im, struct import_file *file, const char *for
 	va_list args;
 
 	va_start(args, format);
-	text = arena_printable(im->arena, arena_vprint(im->arena, format, args));
+	text = base_utf8_line(arena_vprint(im->arena, format, args));
 	va_end(args);
 	import_text(im, file, NULL, arena_print(im->arena, "# %s", text));
 }

@@ -11,6 +11,8 @@
 #include <limits.h>
 #include <stdlib.h>
 
+#include <base/base_utf8.h>
+
 static const char *const verdict_words[] = {
 	[NOT_NEEDED] = "not needed",
 	[CARRIED] = "carried over",
@@ -114,8 +116,7 @@ static PRINTS(3) void print(struct import *im, struct import_file *report, const
 	va_list args;
 
 	va_start(args, format);
-	import_text(im, report, NULL,
-		    arena_printable(im->arena, arena_vprint(im->arena, format, args)));
+	import_text(im, report, NULL, base_utf8_line(arena_vprint(im->arena, format, args)));
 	va_end(args);
 }
 

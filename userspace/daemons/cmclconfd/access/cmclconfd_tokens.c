@@ -161,7 +161,7 @@ static void run_share(struct ipc_job *job)
 		json_array_append_new(nodes, utf8_pack(
 			"{s:s,s:O*,s:o*}", "name", call->node,
 			"users", json_object_get(call->result, "users"),
-			"error", call->error ? clconfd_text(call->text) : NULL));
+			"error", call->error ? utf8_string(call->text) : NULL));
 		clconfd_call_clear(call);
 	}
 	free(peers);

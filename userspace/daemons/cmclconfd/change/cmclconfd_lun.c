@@ -50,7 +50,7 @@ void clconfd_lun_verify(const struct clconfd *daemon, const struct conf *conf, j
 		return;
 	fault_print(&place, &reply, installed, text);
 	json_array_append_new(faults, utf8_pack("{s:s,s:o}", "severity", installed ? "warning" :
-						"error", "text", clconfd_text(text)));
+						"error", "text", utf8_string(text)));
 }
 
 static void look(struct ipc_job *job, const struct conf *conf)
@@ -194,10 +194,10 @@ json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *con
 		if (away >> i & 1)
 			continue;
 		if (calls[i]->error)
-			utf8_object_set_new(failed, calls[i]->node, clconfd_text(calls[i]->text));
+			utf8_object_set_new(failed, calls[i]->node, utf8_string(calls[i]->text));
 		clconfd_call_clear(calls[i]);
 	}
-	return utf8_pack("{s:o,s:o}", "fault", clconfd_text(all.fault), "failed", failed);
+	return utf8_pack("{s:o,s:o}", "fault", utf8_string(all.fault), "failed", failed);
 }
 
 static void run_compare(struct ipc_job *job)

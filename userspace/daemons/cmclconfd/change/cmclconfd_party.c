@@ -92,7 +92,7 @@ static void failed_leave_out(struct clconfd_party *party)
 			continue;
 		party->away |= 1ULL << i;
 		party->runs[i] = false;
-		utf8_object_set_new(party->reasons, call->node, clconfd_text(call->text));
+		utf8_object_set_new(party->reasons, call->node, utf8_string(call->text));
 		clconfd_call_clear(call);
 	}
 }

@@ -156,7 +156,7 @@ static json_t *unknown(const char *package, const struct comparison *comparison)
 			       package);
 	base_str_print(remedy, sizeof(remedy), "If this lasts, see journalctl -t cmclconfd on %s.",
 		       owner);
-	return utf8_pack("{s:o, s:s}", "why", clconfd_text(why), "remedy", remedy);
+	return utf8_pack("{s:o, s:s}", "why", utf8_string(why), "remedy", remedy);
 }
 
 /* Return: a new {why, remedy, command} for the first member that does not agree, or NULL. */

@@ -41,5 +41,5 @@ void clconfd_hazard_program(json_t *faults, const char *owner, const char *subje
 		       "run chmod o-w %s", subject, path,
 		       base_shell_word(part, word, sizeof(word)));
 	json_array_append_new(faults, utf8_pack("{s:s, s:o, s:s}", "severity", "warning", "text",
-						clconfd_text(text), "hazard", owner));
+						utf8_string(text), "hazard", owner));
 }

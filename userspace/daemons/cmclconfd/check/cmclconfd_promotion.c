@@ -48,7 +48,7 @@ void clconfd_promotion_check(const struct conf *conf, const struct conf_package 
 		base_str_print(text, sizeof(text), "package %s: %s", primary->name,
 			       base_str_trim(child.output));
 		json_array_append_new(faults, utf8_pack("{s:s, s:o}", "severity", "error", "text",
-							clconfd_text(text)));
+							utf8_string(text)));
 	}
 	free(child.output);
 }

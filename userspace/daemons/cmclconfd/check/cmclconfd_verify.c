@@ -39,7 +39,7 @@ void clconfd_fault_add(json_t *faults, const char *severity, const char *format,
 	vsnprintf(text, sizeof(text), format, args);
 	/* Cut within a letter, or what a script printed: no fault may be lost by that. */
 	json_array_append_new(faults, utf8_pack("{s:s,s:o}", "severity", severity, "text",
-						clconfd_text(text)));
+						utf8_string(text)));
 }
 
 static void say(struct verify *verify, const char *severity, const char *format, ...)

@@ -15,7 +15,7 @@ static json_t *device_of(const struct scsi_disk *disk)
 
 	base_str_print(path, sizeof(path), "/dev/%s%s", disk->map[0] ? "mapper/" : "",
 		       disk->map[0] ? disk->map : disk->name);
-	return clconfd_text(path);
+	return utf8_string(path);
 }
 
 static json_t *describe(const struct scsi_disk *disk)
@@ -24,7 +24,7 @@ static json_t *describe(const struct scsi_disk *disk)
 
 	scsi_disk_label("/sys", disk, &label);
 	return utf8_pack("{s:o,s:o,s:o,s:I}", "device", device_of(disk), "serial",
-			 clconfd_text(label.serial), "wwn", clconfd_text(label.wwn), "size",
+			 utf8_string(label.serial), "wwn", utf8_string(label.wwn), "size",
 			 (json_int_t)label.bytes);
 }
 
@@ -65,7 +65,7 @@ static json_t *tags_of(const struct lvm_vg *vg)
 
 	memcpy(tags, vg->tags, sizeof(tags));
 	for (char *tag = strtok_r(tags, ",", &save); tag; tag = strtok_r(NULL, ",", &save))
-		json_array_append_new(list, clconfd_text(tag));
+		json_array_append_new(list, utf8_string(tag));
 	return list;
 }
 
@@ -81,8 +81,8 @@ void clconfd_groups_run(struct ipc_job *job)
 		const struct lvm_vg *vg = &vgs.vg[i];
 
 		json_array_append_new(list, utf8_pack("{s:o,s:o,s:I,s:o,s:o,s:i,s:o}",
-			"name", clconfd_text(vg->name), "uuid", clconfd_text(vg->uuid),
-			"size", (json_int_t)vg->bytes, "system_id", clconfd_text(vg->system_id),
+			"name", utf8_string(vg->name), "uuid", utf8_string(vg->uuid),
+			"size", (json_int_t)vg->bytes, "system_id", utf8_string(vg->system_id),
 			"tags", tags_of(vg), "missing", (int)vg->missing,
 			"disks", disks_of(vg, disks)));
 	}

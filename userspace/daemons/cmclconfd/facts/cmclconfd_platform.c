@@ -18,7 +18,7 @@ static int take_port(const struct nlmsghdr *message, void *ports)
 		if (mnl_attr_get_type(attribute) == IFLA_MASTER &&
 		    if_indextoname((unsigned int)link->ifi_index, name) &&
 		    if_indextoname(mnl_attr_get_u32(attribute), master))
-			utf8_object_set_new(ports, name, clconfd_text(master));
+			utf8_object_set_new(ports, name, utf8_string(master));
 	}
 	return MNL_CB_OK;
 }
@@ -63,7 +63,7 @@ void clconfd_platform_run(struct ipc_job *job)
 
 	gates_obstacle_find(NULL, NULL, why);
 	job->result = utf8_pack("{s:b,s:o,s:b,s:s,s:o,s:o}", "smart_quorum", 1,
-		"isolation_obstacle", clconfd_text(why),
+		"isolation_obstacle", utf8_string(why),
 		"virtual", !clconfd_exec(detect, NULL, 8 * BASE_NS_PER_S, said),
 		"cloud", clconfd_cloud(""),
 		"ports", dump(job, RTM_GETLINK, sizeof(struct ifinfomsg), take_port),

@@ -123,7 +123,7 @@ static void detour_find(const struct target *target)
 	while (i < count && !conf_address_same(&all[i].address, &source))
 		i++;
 	if (i < count && all[i].link != route.link)
-		json_object_set_new(target->answer, "detour", clconfd_text(name));
+		json_object_set_new(target->answer, "detour", utf8_string(name));
 	free(all);
 }
 
@@ -144,7 +144,7 @@ static void target_call(void *arg, size_t index)
 	}
 	clconfd_call_run(probe->daemon, &call);
 	if (call.error)
-		json_object_set_new(target->answer, "error", clconfd_text(call.text));
+		json_object_set_new(target->answer, "error", utf8_string(call.text));
 	clconfd_call_clear(&call);
 }
 

@@ -16,8 +16,8 @@ json_t *clconfd_tapes_gather(void)
 		json_array_append_new(list, utf8_pack("{s:s,s:o,s:o,s:s}", "type",
 						      tape->type == SCSI_TYPE_CHANGER ?
 						      "library" : "drive", "serial",
-						      clconfd_text(tape->serial), "product",
-						      clconfd_text(tape->product),
+						      utf8_string(tape->serial), "product",
+						      utf8_string(tape->product),
 						      "file", tape->file));
 	}
 	free(tapes);

@@ -113,7 +113,7 @@ static void run_ask(struct ipc_job *job)
 			     code < 0 ? strerror(-code) : child.said);
 	else
 		job->result = utf8_pack("{s:o}", "answer",
-					clconfd_text(base_str_trim(child.output)));
+					utf8_string(base_str_trim(child.output)));
 	free(child.output);
 }
 
@@ -157,7 +157,7 @@ static void run_call(struct ipc_job *job)
 		utf8_object_set_new(job->result, call->node,
 				    !call->error ? json_incref(call->result) :
 				    utf8_pack("{s:i, s:o}", "code", -call->error, "error",
-					      clconfd_text(call->text)));
+					      utf8_string(call->text)));
 		clconfd_call_clear(call);
 	}
 	free(calls);

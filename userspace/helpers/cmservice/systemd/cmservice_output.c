@@ -5,10 +5,11 @@
 
 #include <assist/assist_error.h>
 
-#include <ctype.h>
 #include <sys/mman.h>
 #include <systemd/sd-journal.h>
 #include <time.h>
+
+#include <base/base_utf8.h>
 
 #define LINES_MAX	30
 #define LINE_SIZE	400
@@ -86,9 +87,7 @@ static bool entry_log(const struct service *service, sd_journal *journal)
 		return false;
 	base_str_print(line, sizeof(line), "%.*s", (int)(length - strlen(FIELD)),
 		       (const char *)data + strlen(FIELD));
-	for (char *at = line; *at; at++)
-		if (iscntrl((u8)*at))
-			*at = ' ';
+	base_utf8_line(line);
 	service_log(service, "%s: %s", service->unit, line);
 	return assist_error_is_telling(line);
 }
