@@ -65,7 +65,8 @@ static void first_lines(void **state)
 		{ "exit 0\r\n", 1, "Windows line ends" },
 		{ "#!/no/such/shell -x\n", -ENOENT, "\"/no/such/shell\", does not exist" },
 		{ "\xef\xbb\xbf#!/bin/sh\n", 1, "byte-order mark" },
-		{ "\xff\xfe#", 1, "UTF-16" },
+		{ "\xff\xfe#~!~", 1, "save it as plain text in UTF-8" },
+		{ "\x7f" "ELF\2\1\1~\xff", 0, "" },
 	};
 	char path[] = "/tmp/tocsin-script-XXXXXX", why[400];
 	int fd = mkstemp(path);
@@ -76,7 +77,8 @@ static void first_lines(void **state)
 		FILE *file = fopen(path, "w");
 
 		assert_non_null(file);
-		fputs(cases[i].text, file);
+		for (const char *at = cases[i].text; *at; at++)
+			fputc(*at == '~' ? '\0' : *at, file);
 		fclose(file);
 		why[0] = 0;
 		if (base_script_check(path, why, sizeof(why)) != cases[i].result ||

@@ -28,11 +28,11 @@ static const char *read_file(const char *text, size_t length)
 	return said;
 }
 
+static const char has_nul[] =
+	"cluster:1:1: error: file: found NUL bytes, as UTF-16 has; save it as plain text in UTF-8";
+
 static void test_utf16(void **state)
 {
-	static const char message[] =
-		"cluster:1:1: error: file: found text in UTF-16; save the file as plain text in "
-		"UTF-8 or ASCII";
 	char wide[2 * sizeof(cluster)] = "\xff\xfe";
 	size_t length = strlen(cluster);
 
@@ -40,9 +40,9 @@ static void test_utf16(void **state)
 		wide[2 + 2 * i] = cluster[i];
 		wide[3 + 2 * i] = '\0';
 	}
-	assert_string_equal(read_file(wide, 2 + 2 * length), message);
-	assert_string_equal(read_file(wide + 2, 2 * length), message);
-	assert_string_equal(read_file(wide + 3, 2 * length - 1), message);
+	assert_string_equal(read_file(wide, 2 + 2 * length), has_nul);
+	assert_string_equal(read_file(wide + 2, 2 * length), has_nul);
+	assert_string_equal(read_file(wide + 3, 2 * length - 1), has_nul);
 }
 
 /* CR alone, CR LF, and a mark at the start of each line, as "cat" leaves them. */
@@ -66,6 +66,34 @@ static void test_line_ends_and_marks(void **state)
 	assert_string_equal(read_file(text, used), "");
 }
 
+/* Quotes and dashes of another encoding do not become part of a value in silence. */
+static void test_other_encodings(void **state)
+{
+	static const struct {
+		const char *line;
+		unsigned int warnings;
+	} rows[] = {
+		{ "# B\xfcro \x93x\x94", 0 },
+		{ "package_description B\xfcro", 0 },
+		{ "package_description \x93Web\x94", 1 },
+		{ "service_name web\nservice_cmd /bin/web \x96x", 1 },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		struct conf_case *run = case_new();
+		char text[100];
+		int length = snprintf(text, sizeof(text), "package_name web\n%s\n", rows[i].line);
+
+		conf_parse_package(run->conf, text, (size_t)length, 1, run->report);
+		assert_int_equal(run->report->errors, 0);
+		assert_int_equal(run->report->count, rows[i].warnings);
+		if (rows[i].warnings)
+			assert_string_equal(run->report->error[0].found,
+					    "a byte that is not UTF-8");
+		case_free(run);
+	}
+}
+
 static void test_other_files(void **state)
 {
 	static const char script[] = "#!/usr/bin/ksh\nVG[0]=vg01\nIP[0]=10.0.0.5\n";
@@ -74,9 +102,7 @@ static void test_other_files(void **state)
 	assert_string_equal(read_file(script, strlen(script)),
 			    "cluster:1:1: error: file: found a script; name it in a package file, "
 			    "as run_script and halt_script");
-	assert_string_equal(read_file(image, sizeof(image)),
-			    "cluster:1:1: error: file: found binary data; give the text file of a "
-			    "cluster or a package");
+	assert_string_equal(read_file(image, sizeof(image)), has_nul);
 }
 
 static void expands(const char *text, const char *expect)
@@ -168,6 +194,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_utf16),
 		cmocka_unit_test(test_line_ends_and_marks),
+		cmocka_unit_test(test_other_encodings),
 		cmocka_unit_test(test_other_files),
 		cmocka_unit_test(test_variables),
 		cmocka_unit_test(test_variables_in_a_package),

@@ -145,7 +145,7 @@ json_t *eval_lines_read(char *text, size_t length)
 	char *line;
 
 	if (strlen(text) != length) {
-		cmd_error("the file has NUL bytes, as UTF-16 has; save it as UTF-8");
+		cmd_error("the file: %s", base_file_error(EILSEQ));
 		return NULL;
 	}
 	tree = json_object();

@@ -17,6 +17,8 @@ int package_file_read(const char *path, char **text, size_t *length)
 		return cmd_error("%s: %s", path, base_file_error((int)size));
 	}
 	*length = (size_t)size;
+	if (strlen(*text) != *length)
+		return cmd_error("%s: %s", path, base_file_error(EILSEQ));
 	return CMD_OK;
 }
 

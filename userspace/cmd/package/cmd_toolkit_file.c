@@ -51,8 +51,6 @@ int toolkit_file_read(const char *path, const struct conf_module *module,
 	size_t length;
 	int code = file ? package_file_read(path, &text, &length) : cmd_error("out of memory");
 
-	if (!code && memchr(text, '\0', length))
-		code = cmd_error("%s is no text in ASCII or UTF-8", path);
 	if (!code && control_assignments_parse(&file->control, text))
 		code = cmd_error("%s:%u: %s", path, file->control.line, file->control.fault);
 	code = code ?: values_take(path, &file->control, module, file->value);

@@ -89,8 +89,8 @@ static int script_load(struct run *run)
 		return cmd_error("%s would be overwritten; halting the package needs it", path);
 	if (package_file_read(path, &run->script, &length))
 		return CMD_FAILED;
-	if (strlen(run->script) != length || strstr(run->script, "\r\n"))
-		return cmd_error("%s is binary, in UTF-16, or has CR LF line ends", path);
+	if (strstr(run->script, "\r\n"))
+		return cmd_error("%s has CR LF line ends", path);
 	if (strchr(run->script, '\r') && !strchr(run->script, '\n'))
 		return cmd_error("%s has CR line ends, which no shell reads", path);
 	if (control_parse(run->control, run->script, package->name))

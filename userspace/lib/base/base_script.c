@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "base.h"
+#include "base_utf8.h"
 
 #include <fcntl.h>
 #include <fnmatch.h>
@@ -15,12 +16,14 @@ static bool begins(const char *head, const char *mark)
 	return !strncmp(head, mark, strlen(mark));
 }
 
-/* Marks that editors put in front of a text; "#!" is not seen behind them. */
-static bool mark_found(const char *head, char *why, size_t size)
+/*
+ * Finds what editors put in front of a text; "#!" is not seen behind it.  A program has NUL bytes
+ * too, but begins with ASCII.
+ */
+static bool mark_found(const char *head, size_t length, char *why, size_t size)
 {
-	if (begins(head, "\xff\xfe") || begins(head, "\xfe\xff"))
-		base_str_print(why, size, "it is UTF-16 text, which no interpreter reads; save "
-			       "it as UTF-8");
+	if (strlen(head) < length && !base_utf8_valid(head, strcspn(head, "\n")))
+		base_str_print(why, size, "%s", base_file_error(EILSEQ));
 	else if (begins(head, "\xef\xbb\xbf"))
 		base_str_print(why, size, "a byte-order mark hides its first line; save it "
 			       "without one, or run sed -i '1s/^\\xEF\\xBB\\xBF//' on it");
@@ -93,7 +96,7 @@ int base_script_check(const char *path, char *why, size_t size)
 	if (length <= 0)
 		return 0;
 	head[length] = 0;
-	if (mark_found(head, why, size))
+	if (mark_found(head, (size_t)length, why, size))
 		return 1;
 	end = memchr(head, '\n', (size_t)length);
 	if (!end || memchr(head, 0, (size_t)(end - head)))

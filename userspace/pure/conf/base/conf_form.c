@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_form.h"
 
-static const struct conf_form utf16 = {
-	"text in UTF-16", "save the file as plain text in UTF-8 or ASCII"
-};
 static const struct conf_form binary = {
-	"binary data", "give the text file of a cluster or a package"
+	"NUL bytes, as UTF-16 has", "save it as plain text in UTF-8"
 };
 static const struct conf_form installed = {
 	"a binary configuration", "cmgetconf writes the installed one as text"
@@ -17,15 +14,6 @@ static const struct conf_form script = {
 static bool begins(const char *text, size_t length, const char *with)
 {
 	return length >= strlen(with) && !memcmp(text, with, strlen(with));
-}
-
-/* Every other byte of Latin text in UTF-16 is zero. */
-static bool is_utf16(const char *text, size_t length)
-{
-	if (begins(text, length, "\xff\xfe") || begins(text, length, "\xfe\xff"))
-		return true;
-	return length >= 4 && (!text[0] != !text[1]) && !text[0] == !text[2] &&
-	       !text[1] == !text[3];
 }
 
 static bool is_script(const char *text, size_t length)
@@ -43,8 +31,6 @@ static bool is_script(const char *text, size_t length)
 
 const struct conf_form *conf_form_foreign(const char *text, size_t length)
 {
-	if (is_utf16(text, length))
-		return &utf16;
 	if (begins(text, length, "TOCSINCF"))
 		return &installed;
 	if (memchr(text, '\0', length))
@@ -75,7 +61,6 @@ size_t conf_form_letters(const char *text, size_t length)
 	return count;
 }
 
-/* A letter of UTF-8, or a byte of the Windows code page 1252. */
 static const struct {
 	const char *letter;
 	enum conf_pasted pasted;
@@ -90,32 +75,25 @@ static const struct {
 	{ "\xc2\xab", CONF_PASTED_QUOTE },	/* guillemets */
 	{ "\xc2\xbb", CONF_PASTED_QUOTE },
 	{ "\xc2\xb4", CONF_PASTED_QUOTE },	/* acute accent */
-	{ "\x93", CONF_PASTED_QUOTE },
-	{ "\x94", CONF_PASTED_QUOTE },
-	{ "\x84", CONF_PASTED_QUOTE },
-	{ "\x91", CONF_PASTED_QUOTE },
-	{ "\x92", CONF_PASTED_QUOTE },
 	{ "\xe2\x80\x90", CONF_PASTED_DASH },	/* hyphen, dashes, minus */
 	{ "\xe2\x80\x91", CONF_PASTED_DASH },
 	{ "\xe2\x80\x92", CONF_PASTED_DASH },
 	{ "\xe2\x80\x93", CONF_PASTED_DASH },
 	{ "\xe2\x80\x94", CONF_PASTED_DASH },
 	{ "\xe2\x88\x92", CONF_PASTED_DASH },
-	{ "\x96", CONF_PASTED_DASH },
-	{ "\x97", CONF_PASTED_DASH },
 	{ "\xc2\xa0", CONF_PASTED_SPACE },	/* spaces that do not break */
 	{ "\xe2\x80\xaf", CONF_PASTED_SPACE },
 	{ "\xe2\x80\x8b", CONF_PASTED_SPACE },
-	{ "\xa0", CONF_PASTED_SPACE },
 };
 
+/* @letter: not of ASCII */
 static enum conf_pasted classify(const char *letter, size_t length)
 {
 	for (size_t i = 0; i < sizeof(pasted_letters) / sizeof(pasted_letters[0]); i++)
 		if (strlen(pasted_letters[i].letter) == length &&
 		    !memcmp(pasted_letters[i].letter, letter, length))
 			return pasted_letters[i].pasted;
-	return CONF_PASTED_NOTHING;
+	return length == 1 ? CONF_PASTED_BYTE : CONF_PASTED_NOTHING;
 }
 
 enum conf_pasted conf_form_pasted(const char *text, size_t length)
@@ -143,6 +121,9 @@ const struct conf_form *conf_form_pasted_words(enum conf_pasted pasted)
 		},
 		[CONF_PASTED_SPACE] = {
 			"a non-breaking space", "type a plain one"
+		},
+		[CONF_PASTED_BYTE] = {
+			"a byte that is not UTF-8", "for a quote, dash or space, type a plain one"
 		},
 	};
 

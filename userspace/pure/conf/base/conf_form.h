@@ -28,6 +28,7 @@ enum conf_pasted {
 	CONF_PASTED_QUOTE,
 	CONF_PASTED_DASH,
 	CONF_PASTED_SPACE,
+	CONF_PASTED_BYTE,	/* no UTF-8: it may be any of them in another encoding */
 };
 
 /* The first of them in a text. */
