@@ -8,6 +8,7 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <base/base_shell.h>
 #include <base/child.h>
 #include <conf/conf_dirs.h>
 #include <termios.h>
@@ -44,13 +45,14 @@ static bool put(int fd, const char *text)
 
 static bool put_variable(int fd, const char *name, const char *value)
 {
+	size_t size = BASE_SHELL_SIZE(value);
+	char *word = malloc(size);
 	/* unset: a variable that came from the environment would be exported with the secret. */
-	bool good = put(fd, "unset ") && put(fd, name) && put(fd, "; ") && put(fd, name) &&
-		    put(fd, "='");
+	bool good = word && dprintf(fd, "unset %s; %s=%s\n", name, name,
+				    base_shell_word(value, word, size)) > 0;
 
-	for (; good && *value; value++)
-		good = *value == '\'' ? put(fd, "'\\''") : write(fd, value, 1) == 1;
-	return good && put(fd, "'\n");
+	free(word);
+	return good;
 }
 
 /* Runs in the child. The braces keep the shell from running a script that arrived in part. */

@@ -7,6 +7,7 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <assist/assist.h>
+#include <base/base_shell.h>
 #include <conf/conf_storage_kind.h>
 
 #define SCRATCH_SIZE	(2 << 20)
@@ -24,7 +25,7 @@ static const struct cmd_help help = {
 static void assignment_print(const char *entry)
 {
 	const char *value = strchr(entry, '=') + 1;
-	bool plain = true;
+	char word[BASE_SHELL_SIZE(value)];
 
 	for (const char *c = entry; c < value - 1; c++) {
 		if (isalnum((unsigned char)*c) || *c == '_')
@@ -33,20 +34,8 @@ static void assignment_print(const char *entry)
 			  (int)(value - 1 - entry), entry);
 		return;
 	}
-	for (const char *c = value; *c; c++)
-		plain &= isalnum((unsigned char)*c) || strchr("_-./:,+@", *c);
-	if (plain) {
-		puts(entry);
-		return;
-	}
-	printf("%.*s'", (int)(value - entry), entry);
-	for (const char *c = value; *c; c++) {
-		if (*c == '\'')
-			fputs("'\\''", stdout);
-		else
-			putchar(*c);
-	}
-	puts("'");
+	printf("%.*s%s\n", (int)(value - entry), entry,
+	       *value ? base_shell_word(value, word, sizeof(word)) : "");
 }
 
 static int environment_print(const struct conf *conf, const struct conf_package *package)

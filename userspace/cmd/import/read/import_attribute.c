@@ -13,6 +13,8 @@
 #include <attr/attr.h>
 #include <conf/conf_replica.h>
 
+#include <base/base_shell.h>
+
 /* A setting that agents may have written. @node: NULL for a property */
 struct attribute {
 	const struct setting *setting;
@@ -61,13 +63,9 @@ struct resource *import_attribute_owner(struct import *im, const char *name)
 /* One word for the shell. */
 static const char *quoted(struct import *im, const char *text)
 {
-	char *word = arena_take(im->arena, 4 * strlen(text) + 3), *end = word;
+	size_t size = BASE_SHELL_SIZE(text);
 
-	*end++ = '\'';
-	for (; *text; text++)
-		end = *text == '\'' ? stpcpy(end, "'\\''") : mempcpy(end, text, 1);
-	*end = '\'';
-	return word;
+	return base_shell_word(text, arena_take(im->arena, size), size);
 }
 
 /* Return: why it cannot be set, or NULL. The agent knows itself by the name of its service. */
