@@ -16,7 +16,8 @@ PREFERENCES = ("prefer_with", "prefer_away_from", "prefer_away_from")
 SETTINGS = (
     ("auto_run", "yes", "no"), ("failback_policy", "manual", "automatic"),
     ("failover_policy", "configured_node", "min_package_node"),
-    ("package_description", "plain", "B\\xfcro", "two words"), ("pev_version", "1", "2", "3"),
+    ("package_description", "plain", "B\\xfcro", "two words"),
+    ("pev_version", "1", "2", "3\\xfc\\xe2\\x82"),
     ("pev_word", f"{leaks.VARIABLE}; secret pev_word"),
     ("run_script_timeout", "no_timeout", "5"), ("halt_script_timeout", "no_timeout", "5"),
     ("email_id", "one@lab.test", "one@lab.test, two@lab.test"),
