@@ -5,15 +5,13 @@
 #include <ipc/ipc.h>
 
 #include <ctype.h>
-#include <errno.h>
-#include <poll.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-#define SILENCE_MS	60000
-#define ANSWER_MAX	(64 * 1024 * 1024)
+#define SILENCE_S	60
 
 void http_url_add(struct http_url *url, const char *text)
 {
@@ -40,69 +38,28 @@ void http_url_quote(struct http_url *url, const char *value)
 	}
 }
 
-static bool wait_for(int fd, short events)
+/* Sends the request and closes @fd. Return: the whole response, which the caller frees, or NULL. */
+static char *exchange(int fd, const struct http_url *url)
 {
-	struct pollfd ready = { .fd = fd, .events = events };
-	int count;
+	const struct timeval silence = { .tv_sec = SILENCE_S };
+	char request[sizeof(url->text) + 64], *text = NULL;
+	FILE *stream = fdopen(fd, "r");
+	size_t size = 0;
 
-	do
-		count = poll(&ready, 1, SILENCE_MS);
-	while (count < 0 && errno == EINTR);
-	return count == 1;
-}
-
-static bool send_all(int fd, const char *text)
-{
-	size_t size = strlen(text);
-
-	while (size && wait_for(fd, POLLOUT)) {
-		ssize_t put = send(fd, text, size, MSG_NOSIGNAL);
-
-		if (put < 0 && errno != EAGAIN)
-			return false;
-		text += put > 0 ? put : 0;
-		size -= put > 0 ? (size_t)put : 0;
+	if (!stream) {
+		close(fd);
+		return NULL;
 	}
-	return !size;
-}
-
-/* Up to the end of the connection; NULL: there is none, or too much came. */
-static char *receive_all(int fd)
-{
-	size_t size = 0, room = 0;
-	char *text = NULL;
-
-	while (wait_for(fd, POLLIN)) {
-		ssize_t got;
-
-		if (size + 65536 > room) {
-			char *grown = realloc(text, room = 2 * room + 131072);
-
-			if (!grown || room > 2 * ANSWER_MAX)
-				break;
-			text = grown;
-		}
-		got = recv(fd, text + size, room - size - 1, 0);
-		if (!got) {
-			text[size] = '\0';
-			return text;
-		}
-		if (got < 0 && errno != EAGAIN && errno != EINTR)
-			break;
-		size += got > 0 ? (size_t)got : 0;
-	}
-	free(text);
-	return NULL;
-}
-
-static int exchange(int fd, const struct http_url *url, char **answer)
-{
 	/* HTTP/1.0: the answer comes in one piece, and ends with the connection. */
-	bool sent = send_all(fd, "GET ") && send_all(fd, url->text) &&
-		    send_all(fd, " HTTP/1.0\r\nHost: localhost\r\n\r\n");
-
-	*answer = sent ? receive_all(fd) : NULL;
-	return *answer ? CMD_OK : cmd_error("cmomd did not answer; see /var/log/tocsin/cmomd.log");
+	snprintf(request, sizeof(request), "GET %s HTTP/1.0\r\nHost: localhost\r\n\r\n", url->text);
+	if (send(fd, request, strlen(request), MSG_NOSIGNAL) < 0 || fcntl(fd, F_SETFL, 0) ||
+	    setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &silence, sizeof(silence)) ||
+	    getdelim(&text, &size, '\0', stream) < 0 || ferror(stream)) {
+		free(text);
+		text = NULL;
+	}
+	fclose(stream);
+	return text;
 }
 
 static int answer_read(const char *text, json_t **answer)
@@ -124,7 +81,7 @@ static int answer_read(const char *text, json_t **answer)
 
 int http_get(const struct http_url *url, json_t **answer)
 {
-	char *text = NULL;
+	char *text;
 	int fd, code;
 
 	*answer = NULL;
@@ -134,10 +91,10 @@ int http_get(const struct http_url *url, json_t **answer)
 	if (fd < 0)
 		return cmd_error("cmomd does not answer on this node (%s); run systemctl enable "
 				 "--now tocsin-cmomd.socket", strerror(-fd));
-	code = exchange(fd, url, &text);
-	close(fd);
-	if (!code)
-		code = answer_read(text, answer);
+	text = exchange(fd, url);
+	if (!text)
+		return cmd_error("cmomd did not answer; see /var/log/tocsin/cmomd.log");
+	code = answer_read(text, answer);
 	free(text);
 	return code;
 }
