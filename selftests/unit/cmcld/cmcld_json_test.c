@@ -321,7 +321,7 @@ static void holds_are_told(void **state)
 	world->status = cmcld_json_status(world->snapshot, world->paths);
 	hold = json_array_get(json_object_get(world->status, "holds"), 0);
 	assert_string_equal(text_of(hold, "kind"), "tape");
-	assert_string_equal(text_of(hold, "id"), "S1\xc3\xbf");
+	assert_string_equal(text_of(hold, "id"), "S1\ufffd");
 	assert_string_equal(text_of(hold, "name"), "tape0");
 	assert_string_equal(text_of(hold, "node"), "n2");
 	assert_string_equal(text_of(hold, "for"), "backup");
