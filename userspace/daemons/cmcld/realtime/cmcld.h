@@ -105,6 +105,11 @@ struct cmcld {
 /* Name of a configured node; "node <id>" is never needed: "?" for others. */
 const char *cmcld_node_name(const struct cmcld *cmcld, u16 id);
 
+#define CMCLD_EVERY_PEER	UINT16_MAX
+
+/* Sends a message to @peer, or to all other configured nodes.  @type: enum net_session_type */
+void cmcld_send(struct cmcld *cmcld, u16 peer, u32 type, const void *data, size_t size);
+
 /* Text for `systemctl status`, and other news for the main thread. */
 void cmcld_tell(struct cmcld *cmcld, u32 type, u64 tag, const void *data, size_t size);
 

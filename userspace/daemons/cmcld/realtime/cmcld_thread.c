@@ -111,38 +111,33 @@ static void on_member(void *arg, u16 peer, const struct member_message *message)
 		cmcld_member_message(arg, message);
 }
 
+static void on_admin(struct cmcld *cmcld, u16 peer, const void *data, size_t size)
+{
+	cmcld_tell(cmcld, CMCLD_TELL_PEER, peer, data, size);
+}
+
+static void (*const receivers[])(struct cmcld *cmcld, u16 peer, const void *data, size_t size) = {
+	[NET_SESSION_ADDRESS]	= cmcld_address_message,
+	[NET_SESSION_ADMIN]	= on_admin,
+	[NET_SESSION_ATTRIBUTE]	= cmcld_attr_message,
+	[NET_SESSION_CLIENTS]	= cmcld_clients_message,
+	[NET_SESSION_DETACHED]	= cmcld_detach_message,
+	[NET_SESSION_DUPLICATE]	= cmcld_duplicate_message,
+	[NET_SESSION_HOLD]	= cmcld_hold_message,
+	[NET_SESSION_KEPT]	= cmcld_kept_message,
+	[NET_SESSION_LAN]	= cmcld_subnet_message,
+	[NET_SESSION_OUTPUT]	= cmcld_output_message,
+	[NET_SESSION_PACKAGE]	= cmcld_pkg_message,
+	[NET_SESSION_RESOURCE]	= cmcld_resource_message,
+	[NET_SESSION_ROLL]	= cmcld_roll_message,
+	[NET_SESSION_RUN]	= cmcld_runs_message,
+	[NET_SESSION_STORAGE]	= cmcld_storage_message,
+};
+
 static void on_message(void *arg, u16 peer, u32 type, const void *data, size_t size)
 {
-	if (type == NET_SESSION_PACKAGE)
-		cmcld_pkg_message(arg, peer, data, size);
-	else if (type == NET_SESSION_RESOURCE)
-		cmcld_resource_message(arg, peer, data, size);
-	else if (type == NET_SESSION_DETACHED)
-		cmcld_detach_message(arg, peer, data, size);
-	else if (type == NET_SESSION_KEPT)
-		cmcld_kept_message(arg, peer, data, size);
-	else if (type == NET_SESSION_RUN)
-		cmcld_runs_message(arg, peer, data, size);
-	else if (type == NET_SESSION_STORAGE)
-		cmcld_storage_message(arg, peer, data, size);
-	else if (type == NET_SESSION_LAN)
-		cmcld_subnet_message(arg, peer, data, size);
-	else if (type == NET_SESSION_CLIENTS)
-		cmcld_clients_message(arg, data, size);
-	else if (type == NET_SESSION_HOLD)
-		cmcld_hold_message(arg, peer, data, size);
-	else if (type == NET_SESSION_ATTRIBUTE)
-		cmcld_attr_message(arg, peer, data, size);
-	else if (type == NET_SESSION_DUPLICATE)
-		cmcld_duplicate_message(arg, peer, data, size);
-	else if (type == NET_SESSION_ROLL)
-		cmcld_roll_message(arg, peer, data, size);
-	else if (type == NET_SESSION_OUTPUT)
-		cmcld_output_message(arg, peer, data, size);
-	else if (type == NET_SESSION_ADMIN)
-		cmcld_tell(arg, CMCLD_TELL_PEER, peer, data, size);
-	else if (type == NET_SESSION_ADDRESS)
-		cmcld_address_message(arg, peer, data, size);
+	if (type < sizeof(receivers) / sizeof(receivers[0]) && receivers[type])
+		receivers[type](arg, peer, data, size);
 }
 
 static void on_peer_reset(void *arg, u16 peer, const struct net_session_stats *hello)

@@ -52,7 +52,6 @@ static void note(struct cmcld *cmcld, u16 id, const u8 mac[NEIGHBOUR_MAC])
 static void on_news(void *arg, u32 events)
 {
 	struct cmcld *cmcld = arg;
-	const struct conf_cluster *cluster = &cmcld->conf->cluster;
 	char text[CMCLD_CONFIG_TEXT_MAX];
 	struct cmcld_twin_news news;
 
@@ -63,10 +62,7 @@ static void on_news(void *arg, u32 events)
 			continue;
 		}
 		note(cmcld, cmcld->self, news.mac);
-		for (u16 i = 0; i < cluster->node_count; i++)
-			if (cluster->node[i].id != cmcld->self)
-				cmcld_session_send(cmcld->session, cluster->node[i].id,
-						   NET_SESSION_DUPLICATE, news.mac, NEIGHBOUR_MAC);
+		cmcld_send(cmcld, CMCLD_EVERY_PEER, NET_SESSION_DUPLICATE, news.mac, NEIGHBOUR_MAC);
 	}
 }
 

@@ -50,6 +50,17 @@ const char *cmcld_node_name(const struct cmcld *cmcld, u16 id)
 	return node ? node->name : "?";
 }
 
+void cmcld_send(struct cmcld *cmcld, u16 peer, u32 type, const void *data, size_t size)
+{
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+
+	if (peer != CMCLD_EVERY_PEER)
+		cmcld_session_send(cmcld->session, peer, type, data, size);
+	for (u16 i = 0; peer == CMCLD_EVERY_PEER && i < cluster->node_count; i++)
+		if (cluster->node[i].id != cmcld->self)
+			cmcld_session_send(cmcld->session, cluster->node[i].id, type, data, size);
+}
+
 static struct node *node_of(struct cmcld *cmcld, u16 id)
 {
 	const struct conf_node *node = id ? conf_node_by_id(cmcld->conf, id) : NULL;

@@ -107,22 +107,13 @@ static void state_send(struct cmcld *cmcld, u16 peer, const struct cmcld_address
 
 	memcpy(wire.byte, entry->address.byte, sizeof(wire.byte));
 	memcpy(wire.text, entry->text, sizeof(wire.text));
-	cmcld_session_send(cmcld->session, peer, NET_SESSION_ADDRESS, &wire, sizeof(wire));
-}
-
-static void state_send_all(struct cmcld *cmcld, const struct cmcld_address *entry)
-{
-	const struct conf_cluster *cluster = &cmcld->conf->cluster;
-
-	for (u16 i = 0; i < cluster->node_count; i++)
-		if (cluster->node[i].id != cmcld->self)
-			state_send(cmcld, cluster->node[i].id, entry);
+	cmcld_send(cmcld, peer, NET_SESSION_ADDRESS, &wire, sizeof(wire));
 }
 
 static void state_withdraw(struct cmcld *cmcld, struct cmcld_address entry)
 {
 	entry.state = ASSIST_ADDRESS_UP;
-	state_send_all(cmcld, &entry);
+	state_send(cmcld, CMCLD_EVERY_PEER, &entry);
 }
 
 /* A node before 0.6 ignores the later states, and would keep the fault that such a state ends. */
@@ -157,7 +148,7 @@ void cmcld_address_news(struct cmcld *cmcld, u16 package, const struct assist_me
 	}
 	fault_withdraw(cmcld, &entry);
 	list_put(&cmcld->addresses->list, &entry);
-	state_send_all(cmcld, &entry);
+	state_send(cmcld, CMCLD_EVERY_PEER, &entry);
 	cmcld_publish_mark(cmcld);
 }
 

@@ -99,7 +99,7 @@ void cmcld_clients_greet(struct cmcld *cmcld)
 	cmcld->clients->changed = true;
 }
 
-void cmcld_clients_message(struct cmcld *cmcld, const void *data, size_t size)
+void cmcld_clients_message(struct cmcld *cmcld, u16 peer, const void *data, size_t size)
 {
 	if (cmcld->clients)
 		cmcld_tickle_message(cmcld->clients->thread, data, size);

@@ -13,6 +13,6 @@ void cmcld_clients_destroy(struct cmcld *cmcld);
 void cmcld_clients_look(struct cmcld *cmcld, const struct cmcld_snapshot *snapshot);
 /* A new session with a node; a NET_SESSION_CLIENTS. */
 void cmcld_clients_greet(struct cmcld *cmcld);
-void cmcld_clients_message(struct cmcld *cmcld, const void *data, size_t size);
+void cmcld_clients_message(struct cmcld *cmcld, u16 peer, const void *data, size_t size);
 
 #endif

@@ -58,10 +58,7 @@ static void send_all(void *arg, u64 now_ns)
 			entry[count++] = (struct entry){ MONITOR,
 				htole32((u32)monitor.restarts * MONITOR_BASE + monitor.state) };
 	}
-	for (u16 n = 0; n < cmcld->conf->cluster.node_count; n++)
-		if (n != all->self)
-			cmcld_session_send(cmcld->session, cmcld->conf->cluster.node[n].id,
-					   NET_SESSION_RESOURCE, entry, count * sizeof(entry[0]));
+	cmcld_send(cmcld, CMCLD_EVERY_PEER, NET_SESSION_RESOURCE, entry, count * sizeof(entry[0]));
 	cmcld_loop_timer_set(cmcld->loop, all->timer, now_ns + REPEAT_NS);
 }
 
@@ -86,8 +83,9 @@ void cmcld_resource_monitor_set(struct cmcld *cmcld, u16 index, struct cmcld_mon
 		cmcld_loop_timer_set(cmcld->loop, cmcld->resources->timer, base_clock_ns());
 }
 
-void cmcld_resource_message(struct cmcld *cmcld, u16 from, const u8 *data, size_t size)
+void cmcld_resource_message(struct cmcld *cmcld, u16 from, const void *message, size_t size)
 {
+	const u8 *data = message;
 	const struct conf_node *node = conf_node_by_id(cmcld->conf, from);
 	struct cmcld_values *values = &cmcld->resources->values;
 	struct entry entry;

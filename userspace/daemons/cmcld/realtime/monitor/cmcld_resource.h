@@ -19,7 +19,7 @@ int cmcld_resource_set(struct cmcld *cmcld, const char *name, s32 value);
 /* What this node's monitor does. @index: of its block in the cluster file */
 void cmcld_resource_monitor_set(struct cmcld *cmcld, u16 index, struct cmcld_monitor_status status);
 /* A NET_SESSION_RESOURCE message. */
-void cmcld_resource_message(struct cmcld *cmcld, u16 from, const u8 *data, size_t size);
+void cmcld_resource_message(struct cmcld *cmcld, u16 from, const void *message, size_t size);
 /* Fills the resources of a snapshot whose nodes are filled already. */
 void cmcld_resource_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot);
 

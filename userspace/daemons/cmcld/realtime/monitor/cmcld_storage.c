@@ -119,7 +119,7 @@ static void entry_send(struct cmcld *cmcld, u16 peer, const struct cmcld_storage
 	for (size_t i = 0; i < sizeof(wire.latency_ms_le); i++)
 		wire.latency_ms_le[i] = (u8)(entry->latency_ms >> 8 * i);
 	memcpy(wire.package, entry->package, sizeof(wire.package));
-	cmcld_session_send(cmcld->session, peer, NET_SESSION_STORAGE, &wire, sizeof(wire));
+	cmcld_send(cmcld, peer, NET_SESSION_STORAGE, &wire, sizeof(wire));
 }
 
 void cmcld_storage_greet(struct cmcld *cmcld, u16 peer)
@@ -178,7 +178,6 @@ static void change_log(const struct cmcld_storage *entry, const char *before)
 static void own_put(struct cmcld *cmcld, const struct cmcld_storage *entry)
 {
 	const struct cmcld_storages *list = &cmcld->monitor->list;
-	const struct conf_cluster *cluster = &cmcld->conf->cluster;
 	int at = cmcld_storages_find(list, entry->package, cmcld->self, !entry->run);
 	const struct cmcld_storage *old = at < 0 ? NULL : &list->entry[at];
 
@@ -188,9 +187,7 @@ static void own_put(struct cmcld *cmcld, const struct cmcld_storage *entry)
 		return;
 	change_log(entry, old && old->run == entry->run ? old->report.why : "");
 	list_put(cmcld, entry);
-	for (u16 i = 0; i < cluster->node_count; i++)
-		if (cluster->node[i].id != cmcld->self)
-			entry_send(cmcld, cluster->node[i].id, entry);
+	entry_send(cmcld, CMCLD_EVERY_PEER, entry);
 }
 
 static struct cmcld_storage own_entry(const struct cmcld *cmcld, u16 package)

@@ -343,10 +343,7 @@ static bool send_next(struct cmcld *cmcld)
 	if (outline.size > message.room - sizeof(*entry))
 		outline.size = message.room - sizeof(*entry);
 	cmcld_book_add(&message, cmcld->self, le32toh(entry->run_le), outline);
-	for (u16 i = 0; i < cmcld->conf->cluster.node_count; i++)
-		if (cmcld->conf->cluster.node[i].id != cmcld->self)
-			cmcld_session_send(cmcld->session, cmcld->conf->cluster.node[i].id,
-					   NET_SESSION_RUN, message.byte, message.used);
+	cmcld_send(cmcld, CMCLD_EVERY_PEER, NET_SESSION_RUN, message.byte, message.used);
 	return true;
 }
 
