@@ -339,7 +339,7 @@ def large(stage):
             if (row || change.addedNodes.length) window.changed.add(row || change.addedNodes[0]);
         })).observe(list, { subtree: true, childList: true, characterData: true });""")
     stage.cluster.packages[777].update(status="down", state="failed", why="service failed",
-                                       reason="service failed", node=None)
+                                       cause="service_failed", reason="service failed", node=None)
     stage.cluster.tell()
     stage.headline("p777 is not running.")
     page.until_text("#package-list li", "p777")

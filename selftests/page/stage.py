@@ -90,12 +90,14 @@ class Stage:
         for path in node["paths"]:
             path.update(state="down", rtt_ns=0, last_heard_ns=700 * 10 ** 9, lost=3)
         self.cluster.packages[2] = package("mail", "n1", ("n3", "n1", "n2"), run=2,
-                                           reason="node failed", why="node failed: n3")
+                                           cause="node_failed", reason="node failed",
+                                           why="node failed: n3")
         self.cluster.events += power_off(725)
         self.cluster.tell()
 
     def fail_web(self, why="run script failed (exit 1)"):
         self.cluster.packages[0] = package("web", None, state="failed", auto_run=False, run=3,
+                                           cause="start_exit_1",
                                            reason="run script failed (exit 1)", why=why)
         self.cluster.events += [
             event(301, "package-why", "n2", package="web", run=3, state="starting", owner="n2"),

@@ -7,7 +7,8 @@ def package(name, status, node, run, **more):
     """A package as the status has it."""
     one = {"name": name, "description": f"{name} for all", "type": "failover",
            "status": status, "state": "running" if status == "up" else status,
-           "auto_run": True, "node": node, "reason": "administrator", "why": "administrator",
+           "auto_run": True, "node": node,
+           "cause": "administrator", "reason": "administrator", "why": "administrator",
            "run": run, "last_halt_failed": None,
            "services": [{"name": f"{name}-srv", "status": "up" if status == "up" else "down",
                          "max_restarts": "unlimited", "restarts": 0, "failed": False}],
