@@ -115,6 +115,7 @@ static void peer_warn(struct tocsin *t, const struct core_event *event)
 	const char *name = t->peer[event->peer].name;
 
 	if (event->type == CORE_EVENT_PEER_HEARD)
+		/* cmcrash reads this line: see base_phrase.h. */
 		tocsin_printk(KERN_INFO "tocsin: node %u %s heard, incarnation %016llx\n",
 			      event->peer, name, event->incarnation);
 	else if (event->type == CORE_EVENT_PEER_SILENT)

@@ -107,7 +107,8 @@ static void nodes_fill(struct cmcld_snapshot *snapshot)
 	base_str_print(snapshot->node[1].duplicate, NEIGHBOUR_MAC_TEXT, "02:00:00:00:00:01");
 	snapshot->node[1].standby = true;
 	snapshot->node[1].fenced = (struct cmcld_fenced){
-		CMCLD_FENCING_BLOCKED, "why", { { CMCLD_DEVICE_DOWN, .stop_ns = 1, .why = "why" } },
+		CMCLD_FENCING_LEFT_OFF, "why",
+		{ { CMCLD_DEVICE_WRONG, .disproved = true, .stop_ns = 1, .why = "why" } },
 	};
 	snapshot->module_lacks_power = true;
 	snapshot->node[1].conflict = (struct member_conflict){ MEMBER_CONFLICT_ERA, .with = 1 };
@@ -295,7 +296,7 @@ static json_t *document(struct conf *conf, bool full)
 		assert_false(field->type & STATUS_DERIVED && json_object_get(status, field->name));
 	json_object_set_new(status, "problems", problem_list(status, NULL));
 	json_array_foreach(json_object_get(status, "nodes"), at, node)
-		json_object_update_new(node, reports_versions(reports, status, node));
+		json_object_update_new(node, reports_versions(reports, node));
 	json_array_foreach(json_object_get(status, "packages"), at, node)
 		json_object_set_new(node, "drill", incident_drill_summary(drill, ""));
 	free(paths);

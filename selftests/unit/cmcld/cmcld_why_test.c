@@ -198,6 +198,39 @@ static int setup(void **state)
 	return conf ? 0 : -1;
 }
 
+static struct cmcld_why_facts facts_of(const struct pkg_status *status, char *text)
+{
+	return cmcld_why_print(conf, 0, status, text);
+}
+
+static void facts_go_with_the_sentence(void **state)
+{
+	struct pkg_status s = { .state = PKG_HALTED, .why = PKG_WHY_NODE_LOST, .fact.node = 2 };
+	char text[CMCLD_WHY_MAX];
+
+	assert_null(facts_of(&s, text).reset);
+	s.fact.by = 2;
+	assert_string_equal(facts_of(&s, text).reset, "n2");
+
+	s.why = PKG_WHY_SERVICE;
+	s.fact.service = 1;
+	assert_string_equal(facts_of(&s, text).service, "httpd");
+	assert_string_equal(facts_of(&s, text).reset, "n2");
+	assert_false(facts_of(&s, text).limit || facts_of(&s, text).stalled);
+	s.reset = PKG_RESET_LAST;
+	assert_true(facts_of(&s, text).limit);
+
+	s = (struct pkg_status){ .why = PKG_WHY_HALT_TIMEOUT, .stall = PKG_STALL_RESET };
+	s.fact.node = 2;
+	assert_true(facts_of(&s, text).stalled);
+	assert_string_equal(facts_of(&s, text).reset, "n2");
+
+	s = (struct pkg_status){ .why = PKG_WHY_RUN_TIMEOUT };
+	assert_int_equal(facts_of(&s, text).cause_bytes, 0);
+	s.retry_s = 30;
+	assert_int_equal(facts_of(&s, text).cause_bytes, strlen("start timed out"));
+}
+
 static int teardown(void **state)
 {
 	free(conf);
@@ -212,6 +245,7 @@ int main(void)
 		cmocka_unit_test(starts_that_fail),
 		cmocka_unit_test(what_is_over_is_told_as_past),
 		cmocka_unit_test(resets_of_nodes),
+		cmocka_unit_test(facts_go_with_the_sentence),
 		cmocka_unit_test(service_that_keeps_failing),
 		cmocka_unit_test(results_name_node_package_and_log),
 	};

@@ -13,6 +13,7 @@
 #include <string.h>
 #include <base/base_json.h>
 #include <base/base_lines.h>
+#include <base/base_sentence.h>
 #include <conf/conf_check.h>
 #include <conf/conf_hazard.h>
 #include <installed/module.h>
@@ -296,8 +297,7 @@ static int print_node_faults(struct cmd_conf *run, const json_t *answer)
 
 	if (error) {
 		/* This node could read it, and TLS lets no damage through. */
-		if (strstr(error, "a record in it is damaged or unknown") ||
-		    strstr(error, "its content does not pass the checks"))
+		if (base_sentence_is(answer, "fault", "unreadable"))
 			error = "it runs an earlier release, which does not know a keyword of this "
 				"configuration, or its value; upgrade it, or leave the keyword "
 				"out: see upgrading.rst, While releases are mixed";

@@ -5,6 +5,7 @@
 #include <unistd.h>
 #include <base/base.h>
 #include <base/base_json.h>
+#include <conf/conf_redact.h>
 
 static void line_add(struct cmd_changes *changes, const char *noted, const char *printed)
 {
@@ -74,7 +75,8 @@ static bool show_whole(struct cmd_changes *changes, const struct conf_change *ch
 	if (change->old && change->new)
 		return false;
 	if (!strcmp(change->keyword, "package_name")) {
-		base_str_print(changes->whole, sizeof(changes->whole), "package %s", value);
+		base_str_print(changes->whole, sizeof(changes->whole), CONF_LINE_PACKAGE "%s",
+			       value);
 		say_whole(changes, "package", value, change->old);
 		return true;
 	}
@@ -91,11 +93,12 @@ static json_t *change_line(const struct conf_change *change, const char *old, co
 	const char *where = change->where, *colon = *where ? ": " : "", *name = change->keyword;
 
 	if (change->moved)
-		return utf8_sprintf("%s%s%s: moved up %s", where, colon, name, new);
+		return utf8_sprintf("%s%s%s: " CONF_LINE_MOVED "%s", where, colon, name, new);
 	if (old && new)
-		return utf8_sprintf("%s%s%s: %s -> %s", where, colon, name, old, new);
-	return utf8_sprintf("%s%s%s: %s %s", where, colon, name, old ? "removed" : "new",
-			    old ?: new);
+		return utf8_sprintf("%s%s%s: %s" CONF_LINE_ARROW "%s", where, colon, name, old,
+				    new);
+	return utf8_sprintf("%s%s%s: %s%s", where, colon, name,
+			    old ? CONF_LINE_REMOVED : CONF_LINE_NEW, old ?: new);
 }
 
 /* Everybody reads the history, and the output of cmapplyconf often goes to a log. */
@@ -122,7 +125,7 @@ static void show_change(void *arg, const struct conf_change *change)
 	if (change->package)
 		package_note(changes->packages, change);
 	changes->auto_run |= !strcmp(name, "auto_run");
-	if (strstr(name, " of waits"))
+	if (change->of_waits)
 		cmd_changes_say(changes, "takeover waits: %s change of %.*s",
 				change->new ? "longer during a" : changes->past ? "end of a" :
 				"end of an interrupted", (int)strcspn(name, " "), name);
@@ -139,7 +142,7 @@ void cmd_changes_show(struct cmd_changes *changes, const struct conf *old, const
 		conf_diff(old, new, show_change, changes);
 		return;
 	}
-	base_str_print(line, sizeof(line), "new cluster %s: nodes: %u, packages: %u",
+	base_str_print(line, sizeof(line), CONF_LINE_CLUSTER "%s: nodes: %u, packages: %u",
 		       new->cluster.name, new->cluster.node_count, new->package_count);
 	puts(line);
 	changes->lines = utf8_pack("[s]", line);

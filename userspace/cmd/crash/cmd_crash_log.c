@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <base/base_phrase.h>
 #include <log/event.h>
 
 /* As far back as records may be: the newest are perhaps not complete. */
@@ -196,7 +197,7 @@ void crash_log_tie(struct crash_dump *dump, u64 within_ns, char *note, size_t si
 static const struct recorder_peer *find_heard(const struct crash_record *record,
 					      const char *text)
 {
-	static const char begin[] = "tocsin: node ", middle[] = " heard, incarnation ";
+	static const char begin[] = PHRASE_HEARD_NODE, middle[] = PHRASE_HEARD_REST;
 	const char *at = strstr(text, middle);
 	u64 incarnation;
 	u32 i;

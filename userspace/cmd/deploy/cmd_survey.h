@@ -47,14 +47,13 @@ struct survey {
 	for (const struct survey_address *at = (survey)->address; \
 	     at < (survey)->address + (survey)->count; at++)
 
-/* The "why" of a subnet that has nothing else against heartbeats. */
-#define SURVEY_PARTIAL	"not all nodes are on it"
-
 /* The steps, in this order. Return: 0, or CMD_FAILED after a message. */
 int survey_facts_gather(struct survey *survey);
 int survey_subnets_find(struct survey *survey);
 int survey_probe(struct survey *survey);
 void survey_subnets_choose(struct survey *survey);
+/* Would it be fit for heartbeats, if only all nodes were on it? */
+bool survey_subnet_is_partial(const struct survey *survey, const json_t *subnet);
 int survey_routes_choose(const struct survey *survey);
 
 /* One node's probes. The same walk makes the request (@targets) and reads the @answers. */

@@ -38,7 +38,7 @@ static bool may_carry(const struct survey *survey, const json_t *subnet)
 {
 	bool named = false;
 
-	if (!view_is(subnet, "why", SURVEY_PARTIAL))
+	if (!view_is(subnet, "use", "stationary") || !survey_subnet_is_partial(survey, subnet))
 		return false;
 	each_address(survey, at) {
 		const struct cmd_host *host = &survey->hosts.node[node_index(survey, at->node)];

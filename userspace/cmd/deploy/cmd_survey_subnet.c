@@ -207,6 +207,18 @@ static const char *why_left_out(const struct survey *survey, const json_t *subne
 	return NULL;
 }
 
+static bool is_other_family(const struct survey *survey, const json_t *subnet)
+{
+	return survey->heartbeat_family &&
+	       base_json_int(subnet, "family") != survey->heartbeat_family;
+}
+
+bool survey_subnet_is_partial(const struct survey *survey, const json_t *subnet)
+{
+	return !json_object_get(subnet, "fault") && !is_other_family(survey, subnet) &&
+	       json_array_size(json_object_get(subnet, "nodes")) < survey->hosts.count;
+}
+
 static const char *why_stationary(const struct survey *survey, const json_t *subnet)
 {
 	const json_t *other;
@@ -214,10 +226,10 @@ static const char *why_stationary(const struct survey *survey, const json_t *sub
 
 	if (json_object_get(subnet, "fault"))
 		return view_text(subnet, "fault");
-	if (survey->heartbeat_family && base_json_int(subnet, "family") != survey->heartbeat_family)
+	if (is_other_family(survey, subnet))
 		return "-h asks for heartbeats in the other address family";
-	if (json_array_size(json_object_get(subnet, "nodes")) < survey->hosts.count)
-		return SURVEY_PARTIAL;
+	if (survey_subnet_is_partial(survey, subnet))
+		return "not all nodes are on it";
 	survey_each(survey->report, "subnets", i, other)
 		paths += view_is(other, "use", "heartbeat");
 	if (paths == CORE_PATHS_MAX)

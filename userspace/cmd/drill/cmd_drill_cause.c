@@ -4,6 +4,8 @@
 #include "cmd_drill_network_cause.h"
 #include "cmd_drill_rule.h"
 
+#include <base/base_phrase.h>
+
 #include <ctype.h>
 
 #define EVIDENCE_MAX	6
@@ -227,7 +229,7 @@ static bool labels_missing(const struct drill_case *c)
 	const char *directory = drill_fact_first(c->seen, "unlabelled");
 
 	if (!directory || !drill_fact(c->seen, "selinux", "enforcing") ||
-	    !line_with(c, DENIED "|HTTP status 403", ""))
+	    !line_with(c, DENIED "|" PHRASE_PROBE_HTTP "403", ""))
 		return false;
 	cause(c, "The service is denied access, and %s has no SELinux label.",
 	      drill_fact(c->seen, "unlabelled", directory));
@@ -326,7 +328,7 @@ static bool probe_blocked(const struct drill_case *c)
 {
 	const char *rule = drill_fact_first(c->seen, "rule");
 
-	if (!rule || !line_with(c, "no answer|timed out|refused", "probe"))
+	if (!rule || !line_with(c, PHRASE_PROBE_SILENT "|timed out|refused", "probe"))
 		return false;
 	cause(c, "The probe gets no answer, and a firewall on %s blocks its port: %s", c->node,
 	      rule);

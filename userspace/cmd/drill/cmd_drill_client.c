@@ -3,6 +3,7 @@
 #include "cmd_remote_run.h"
 #include "cmd_wait.h"
 
+#include <base/base_phrase.h>
 #include <conf/conf_dirs.h>
 #include <pthread.h>
 #include <stdlib.h>
@@ -160,7 +161,8 @@ static json_t *obstacle_find(struct drill *drill, const char *node)
 	       cmd_wait_more(&wait, "trying the client on %s", node))
 		tally = drill_client_tally(client);
 	drill_client_stop(client);
-	if (tally.served || (strcmp(tally.why, "exit 126") && strcmp(tally.why, "exit 127") &&
+	if (tally.served || (strcmp(tally.why, PHRASE_PROBE_EXIT "126") &&
+			     strcmp(tally.why, PHRASE_PROBE_EXIT "127") &&
 			     !drill_says(tally.said, MISSING)))
 		return NULL;
 	return utf8_sprintf("%s%s%s", tally.why, *tally.said ? ": " : "", tally.said);

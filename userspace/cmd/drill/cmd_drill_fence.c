@@ -7,6 +7,7 @@
 #include "cmd_halted.h"
 #include "cmd_standby.h"
 
+#include <base/base_phrase.h>
 #include <conf/conf_fence.h>
 #include <ip/path_mtu.h>
 
@@ -75,7 +76,7 @@ static int moves_note(struct drill *drill)
 	/* The refusal ends with advice on the flag -f of cmhaltnode. */
 	if (!preview)
 		return cmd_error("the packages of %s cannot move, so the drill has not begun: %.*s",
-				 drill->name, (int)((strstr(drill->error, ". Nothing was") ?:
+				 drill->name, (int)((strstr(drill->error, PHRASE_UNCHANGED) ?:
 				 strchr(drill->error, '\0')) - drill->error), drill->error);
 	json_array_foreach(json_object_get(preview, "effects"), at, effect)
 		add(drill->notes, "%s.", view_text(effect, "text"));

@@ -2,6 +2,8 @@
 #include "cmd_drill_network_cause.h"
 #include "cmd_drill_rule.h"
 
+#include <base/base_phrase.h>
+
 #define append(list, ...)	json_array_append_new(list, utf8_sprintf(__VA_ARGS__))
 
 static bool client_looped(const struct drill_case *c)
@@ -51,7 +53,7 @@ static bool port_blocked(const struct drill_case *c)
 	bool local = drill_fact(c->seen, "local", "served");
 
 	if (!rule || !port || !(local || drill_fact(c->seen, "local", "listens")) ||
-	    drill_says(base_json_text(c->step, "seen"), "HTTP status|returned error"))
+	    drill_says(base_json_text(c->step, "seen"), PHRASE_PROBE_HTTP "|returned error"))
 		return false;
 	cause(c, "A firewall blocks %sport %.*s on %s: the service %s there, but another node does "
 	      "not reach it.", strstr(port, "/udp") ? "UDP " : "", (int)strcspn(port, "/"), port,

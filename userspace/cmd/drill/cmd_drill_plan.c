@@ -5,9 +5,9 @@
 #include "cmd_drill_restore.h"
 #include "cmd_wait.h"
 
+#include <base/base_sentence.h>
 #include <conf/conf_replica.h>
 #include <conf/conf_service.h>
-#include <fence/fence.h>
 #include <status/problem.h>
 #include <status/reports.h>
 
@@ -73,9 +73,14 @@ static bool hinders(const struct drill *drill, const json_t *problem)
  */
 static bool awaits_this_drill(const struct drill *drill, const json_t *all, const json_t *problem)
 {
-	return !drill->package && base_json_find(all, "why", FENCE_DISPROVED_WHY) &&
-	       (view_is(problem, "why", FENCE_DISPROVED_WHY) ||
-		view_is(problem, "id", "no_tie_breaker"));
+	const json_t *one;
+	size_t at;
+
+	json_array_foreach(all, at, one)
+		if (!drill->package && base_sentence_is(one, "fault", "disproved") &&
+		    (one == problem || view_is(problem, "id", "no_tie_breaker")))
+			return true;
+	return false;
 }
 
 static json_t *hindrances(struct drill *drill, bool *passing)

@@ -2,6 +2,8 @@
 /* Reading the status document. */
 #include "cmd_view.h"
 
+#include <hold/hold.h>
+
 #include <string.h>
 
 const char *view_text(const json_t *object, const char *member)
@@ -42,14 +44,13 @@ bool view_wanted(const char *const *names, const char *name)
 
 bool view_hold_wanted(const json_t *hold, const struct view_filter *filter)
 {
-	static const char package[] = "package ";
 	const char *purpose = view_text(hold, "for");
 
 	if (!view_wanted(filter->nodes, view_text(hold, "node")))
 		return false;
 	return !filter->packages ||
-	       (!strncmp(purpose, package, sizeof(package) - 1) &&
-		view_wanted(filter->packages, purpose + sizeof(package) - 1));
+	       (!strncmp(purpose, HOLD_FOR_PACKAGE, strlen(HOLD_FOR_PACKAGE)) &&
+		view_wanted(filter->packages, purpose + strlen(HOLD_FOR_PACKAGE)));
 }
 
 const json_t *view_arbiter(const json_t *status, const json_t *node, const char *kind)

@@ -165,7 +165,7 @@ static int hold(struct lvmd_work *work, const struct lvmd_device *device)
 		       lvmd_argument(work->job, "package"));
 	held_for(work, device->disks.disk, other);
 	/* The package has the disk by pv. */
-	if (!strcmp(other, strstr(what_for, "package ")))
+	if (!strcmp(other, strstr(what_for, HOLD_FOR_PACKAGE)))
 		return 0;
 	if (!other[0] || !strcmp(other, what_for))
 		err = reserve(work, device, what_for);

@@ -69,8 +69,8 @@ static bool witnesses_find(const struct batch *batch, const struct lvmd_proof *p
 			batch->daemon->options.node, &hold) != HOLDER_SELF)
 		return false;
 	/* "package NAME", or HOLDER_FOR_MOUNT */
-	package = strstr(base_json_text(hold, "for"), "package ");
-	nodes = package ? json_object_get(batch->others, package + strlen("package ")) : NULL;
+	package = strstr(base_json_text(hold, "for"), HOLD_FOR_PACKAGE);
+	nodes = package ? json_object_get(batch->others, package + strlen(HOLD_FOR_PACKAGE)) : NULL;
 	witnesses->successors = json_array_size(nodes);
 	witnesses->nodes = witnesses->successors ? nodes : json_object_get(batch->others, "");
 	witnesses->members = json_object_get(batch->cluster, "members");

@@ -27,6 +27,7 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 #include <base/base_pause.h>
+#include <base/base_phrase.h>
 #include <base/base_pidfd.h>
 
 /* Twice the time for which a node with packages may be without cmsrvassistd. */
@@ -113,7 +114,7 @@ static int stop(const char *note, bool sweeping)
 	if (!err && (service.script ? !script_call("stop", sweeping ? service.halt_ns : 0) :
 		     service.type->stop(&service)))
 		return unlink(note) ? 1 : 0;
-	fprintf(stderr, "cmservice: %s: not stopped, it may still be active. The next halt or "
+	fprintf(stderr, "cmservice: %s" PHRASE_NOT_STOPPED ". The next halt or "
 		"start here tries again; if you have stopped it by hand, remove %s\n",
 		err ? strerror(-err) : service.name, note);
 	return 1;

@@ -2,6 +2,7 @@
 /* From the news to a message: its JSON, its subject and its text. */
 #include "alert_private.h"
 
+#include <base/base_phrase.h>
 #include <status/problem.h>
 #include <status/story.h>
 
@@ -17,7 +18,6 @@
 #define STORIES_MAX	5
 #define LINE_MAX_BYTES	1000
 #define SUBJECT_BYTES	150
-#define DRILL		"Drill: "
 
 /* Makes @text one line of at most @most bytes, without the control characters of scripts. */
 static void tame(char *text, size_t most)
@@ -316,8 +316,9 @@ static json_t *subject_of(const json_t *message)
 		base_str_print(more, sizeof(more), " (and %lld more)", count - 1);
 	/* The headline of an incident has the word too, but the message may have more. */
 	return utf8_sprintf("[%s] %s%s%s", base_json_text(message, "cluster"),
-			    base_json_flag(message, "drill") ? DRILL : "",
-			    text + (strncmp(text, DRILL, strlen(DRILL)) ? 0 : strlen(DRILL)), more);
+			    base_json_flag(message, "drill") ? PHRASE_DRILL : "",
+			    text + (strncmp(text, PHRASE_DRILL, strlen(PHRASE_DRILL)) ? 0 :
+				    strlen(PHRASE_DRILL)), more);
 }
 
 /* ---- the whole ---- */

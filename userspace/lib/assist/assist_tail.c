@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "assist_tail.h"
 
+#include <base/base_phrase.h>
 #include <base/base_utf8.h>
 #include <conf/conf.h>
 #include <fnmatch.h>
@@ -33,7 +34,7 @@ static const char *output_of(char *line, char *event)
 	else if (length >= STAMP_LENGTH && !fnmatch(STAMP, line + length - STAMP_LENGTH, 0))
 		line[length - STAMP_LENGTH] = '\0';
 	/* This advice of cmservice is outdated by the time of an alert. */
-	return strstr(line, ": not stopped, it may still be active") ? "" : base_str_trim(line);
+	return strstr(line, PHRASE_NOT_STOPPED) ? "" : base_str_trim(line);
 }
 
 /* Takes the last line off the @size bytes of @text.  @event: the event in it, or NULL */

@@ -26,14 +26,12 @@ void incident_drill_read(struct fold *fold)
 static bool is_kill(const json_t *mark, const struct outage *outage)
 {
 	const json_t *first = outage->steps.fact[0];
-	char words[INCIDENT_KEY_MAX];
 
 	if (outage->incident->cause != CAUSE_SERVICE || !fact_has(mark, "node", outage->from ?: ""))
 		return false;
 	if (fact_number(first, "reason") == PKG_WHY_DEPENDENCY)
 		return fact_has(first, "primary", "1");
-	base_str_print(words, sizeof(words), ": %s ", fact_text(mark, "service"));
-	return strstr(fact_text(first, "text"), words);
+	return fact_says(first, "service", fact_text(mark, "service"));
 }
 
 /* A move that fails at its halt or start is still the drill's. */

@@ -16,6 +16,8 @@
 
 #include "incident.h"
 
+#include <base/base_sentence.h>
+
 #include <stdlib.h>
 
 #define INCIDENT_SECOND_US	((s64)1000000)
@@ -52,6 +54,12 @@ static inline s64 fact_number(const json_t *fact, const char *name)
 static inline bool fact_has(const json_t *fact, const char *name, const char *value)
 {
 	return !strcmp(fact_text(fact, name), value);
+}
+
+/* The same for a key that older facts have only in their text. */
+static inline bool fact_says(const json_t *fact, const char *name, const char *value)
+{
+	return base_sentence_is(json_object_get(fact, "fields"), name, value);
 }
 
 static inline bool fact_is(const json_t *fact, const char *what)

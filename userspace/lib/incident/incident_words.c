@@ -2,6 +2,8 @@
 /* The kind of an outage, and sentences about the past. */
 #include "incident_fold.h"
 
+#include <base/base_phrase.h>
+
 #define NAMES_SHOWN	4
 #define NAMES_MAX	256
 
@@ -51,7 +53,7 @@ const char *incident_kind(const struct outage *outage)
 	if (!outage->rests && !outage->removed.era &&
 	    (!fact_has(last, "state", "halted") || fact_node(last, "target")))
 		return "under_way";
-	if (fact_has(last, "auto_run", "0") && strstr(fact_text(last, "text"), "; disabled "))
+	if (fact_has(last, "auto_run", "0") && fact_says(last, "limit", "1"))
 		return "disabled";
 	if (incident_cause_of(last) == CAUSE_START)
 		return "start_failed";
@@ -169,6 +171,6 @@ json_t *incident_headline(const struct incident *incident)
 {
 	json_auto_t *text = cause_headline(incident);
 
-	return utf8_sprintf("%s%s", incident->drill ? "Drill: " : "",
+	return utf8_sprintf("%s%s", incident->drill ? PHRASE_DRILL : "",
 			    json_string_value(text) ?: "");
 }

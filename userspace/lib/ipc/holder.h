@@ -14,7 +14,7 @@
 #define HOLDER_NODE_MAX		40
 
 /* Purpose of the holds that a package gets for fs_name; a format for its name. */
-#define HOLDER_FOR_MOUNT	"mount of package %s"
+#define HOLDER_FOR_MOUNT	HOLD_FOR_MOUNT "%s"
 
 /**
  * struct holder - a thing, and who asks for it

@@ -19,7 +19,7 @@ const struct event_kind event_package_kinds[] = {
 	  "Repair the storage or its paths (see storage-failures.rst).", NULL },
 	{ "package-why", "cb4f44ccc18748dd9ea581f4e313095d", LOG_INFO,
 	  "package, run, state, owner, reason, auto_run, lost, instance, target, by, primary, "
-	  "enabled, text",
+	  "service, reset, stalled, limit, cause_bytes, enabled, text",
 	  "Package @TOCSIN_PACKAGE@ is @TOCSIN_STATE@: @TOCSIN_TEXT@",
 	  "Why the package is in its state. The key auto_run is 0 if the package is not restarted "
 	  "automatically. The key enabled is 1 if the package was down until an administrator "
@@ -27,7 +27,10 @@ const struct event_kind event_package_kinds[] = {
 	  "package, the key instance names the node that the event is about. The key target names "
 	  "the node to which a command sends the package. The key by names another package that "
 	  "has caused the state, and the key primary is 1 if that package runs this package's "
-	  "replicas.",
+	  "replicas. The key service names the service that has failed. The key reset names a node "
+	  "that was reset on purpose, and the key stalled is 1 if a halt hung there. The key limit "
+	  "is 1 if fail_fast_limit has disabled the package. If the text goes on to announce a "
+	  "retry, the key cause_bytes is its length until there.",
 	  "If the key auto_run is 0, fix the cause that the text names, then run cmmodpkg -e "
 	  "@TOCSIN_PACKAGE@. In state halt_aborted, first halt the package again or clean up by "
 	  "hand (see packages.rst, After a failed halt).", NULL },
@@ -116,9 +119,10 @@ const struct event_kind event_package_kinds[] = {
 	  "For a disabled node, cmmodpkg -e -n NODE @TOCSIN_PACKAGE@ lets the package run there "
 	  "again.", NULL },
 	{ "interface-down", "1f8c39a04fc341a687a13e6fbd0ed1a2", LOG_INFO,
-	  "interface, why",
+	  "interface, fault, why",
 	  "Interface @TOCSIN_INTERFACE@ of @TOCSIN_NODE@ is down",
-	  "Its addresses move to a standby interface, if there is one.",
+	  "Its addresses move to a standby interface, if there is one. The key fault is as in the "
+	  "status of an interface.",
 	  "The key why has the cause, and cmviewcl -v the remedy. Without a link, check its cable "
 	  "and switch port. If there is no such interface, it was renamed or removed.", NULL },
 	{ "interface-up", "ba516d074f9a4e099b9affcad17ba52c", LOG_INFO,

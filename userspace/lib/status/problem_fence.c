@@ -84,7 +84,9 @@ static void find_device(const struct problem_search *search, const char *name, s
 	if (failed)
 		problem_add(search, impossible && !index ? "fence_impossible" : "fence_device_down",
 			    name, .part = base_json_text(failed, "agent"), .node = where,
-			    .why = base_json_text(failed, "why"), .nodes = json_incref(nodes));
+			    .why = base_json_text(failed, "why"),
+			    .fault = base_json_text_or(failed, "fault", NULL),
+			    .nodes = json_incref(nodes));
 	json_decref(nodes);
 }
 

@@ -4,6 +4,7 @@
 #include "reports.h"
 
 #include <base/base.h>
+#include <base/base_sentence.h>
 
 #define TEXT_MAX	512
 
@@ -229,18 +230,23 @@ static bool is_end_of_lost_path(const struct problem_search *search, const json_
 	return false;
 }
 
-/* Return: NULL if the fault may lie in the cable. */
-static const char *interface_remedy(const char *why)
+static bool has_fault(const json_t *link, const char *fault)
 {
-	if (strstr(why, "cmmodnet"))
+	return base_sentence_is(link, "fault", fault);
+}
+
+/* Return: NULL if the fault may lie in the cable. */
+static const char *interface_remedy(const json_t *link)
+{
+	if (has_fault(link, "disabled"))
 		return "Enable it on {object}.";
-	if (strstr(why, "route") || strstr(why, "address"))
+	if (has_fault(link, "no_route") || has_fault(link, "no_address"))
 		return "Restore its addresses and routes on {object}.";
-	if (strstr(why, "no such interface"))
+	if (has_fault(link, "absent"))
 		return "It was renamed or removed. Look for it among the interfaces of {object}. "
 		       "Give it the name {part} again, or put its new name into the cluster file "
 		       "with cmapplyconf --edit.";
-	if (strstr(why, "port of a bond"))
+	if (has_fault(link, "port"))
 		return "Name its bond, team or bridge in the cluster file instead, with "
 		       "cmapplyconf --edit.";
 	return NULL;
@@ -250,7 +256,7 @@ static void add_interface(const struct problem_search *search, const char *node,
 {
 	const char *standby = base_json_text(link, "moved_to"), *why = base_json_text(link, "why");
 	bool heartbeat = base_json_flag(link, "heartbeat") && !*standby;
-	bool disabled = strstr(why, "cmmodnet");
+	bool disabled = has_fault(link, "disabled");
 	char text[TEXT_MAX], more[TEXT_MAX];
 
 	base_str_print(text, sizeof(text), "Heartbeat network %s is down on {object} ({part})",
@@ -260,8 +266,8 @@ static void add_interface(const struct problem_search *search, const char *node,
 	problem_add(search, "interface_down", node, name_of(link), .why = more,
 		    .text = heartbeat ? text : NULL,
 		    .command = disabled ? "cmmodnet -e {part}" :
-			       strstr(why, "no such interface") ? "ip -br address" : NULL,
-		    .remedy = interface_remedy(why));
+			       has_fault(link, "absent") ? "ip -br address" : NULL,
+		    .remedy = interface_remedy(link));
 }
 
 static void find_interfaces(const struct problem_search *search, const json_t *node)

@@ -3,6 +3,7 @@
 
 #include <assist/assist_error.h>
 #include <base/base.h>
+#include <base/base_phrase.h>
 
 #define TEXT_MAX	1024
 #define LOG_THERE	"/var/log/tocsin/{object}.log (or its script_log_file) there"
@@ -41,7 +42,7 @@ static const char *repair_of(const json_t *package, const struct problem_error *
 	char mount[TEXT_MAX];
 
 	/* Tocsin's own agents end their refusals with the commands that help. */
-	if (strstr(error->text, " run cm"))
+	if (strstr(error->text, PHRASE_ADVICE))
 		base_str_print(text, TEXT_MAX, "Follow the advice in that error. %s", then);
 	else
 		base_str_print(text, TEXT_MAX, "%sCorrect that on %s, or in the package file "

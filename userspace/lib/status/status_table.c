@@ -97,6 +97,9 @@ const struct status_object status_interface = { "interface", FIELDS(
 	FIELD("heartbeat", BOOLEAN, "Heartbeats use this address."),
 	FIELD("subnet", STRING, "The address of its network."),
 	FIELD("why", STRING | OPTIONAL, "Why it is down, if its node reports that."),
+	FIELD("fault", STRING | OPTIONAL,
+	      "The same for programs: `no_link`, `no_uplink`, `absent`, `port`, `disabled`, "
+	      "`silent`, `no_address` or `no_route`."),
 	FIELD("moved_to", STRING | OPTIONAL, "The standby interface that has the address now."),
 	FIELD("dead_port", STRING | OPTIONAL,
 	      "A failed port of its bond, or a failed uplink of its bridge."),
@@ -107,6 +110,7 @@ static const struct status_object standby = { "interface", FIELDS(
 	FIELD("name", STRING, "The kernel's name of the interface."),
 	FIELD("status", STRING, "`up`, `down` or `unknown`."),
 	FIELD("why", STRING | OPTIONAL, "Why it is down."),
+	FIELD("fault", STRING | OPTIONAL, "The same for programs, as for a primary interface."),
 	FIELD("carries", STRING | OPTIONAL, "The primary interface whose addresses it has now."),
 	FIELD("dead_port", STRING | OPTIONAL,
 	      "A failed port of its bond, or a failed uplink of its bridge."),
@@ -174,6 +178,7 @@ static const struct status_object fence_device = { "fence_device", FIELDS(
 	      "`up`, `down`, `wrong` (it says that a running node is off) or `unknown`. A node "
 	      "does not check its own devices."),
 	FIELD("why", STRING | OPTIONAL, "Why it is not up."),
+	FIELD("fault", STRING | OPTIONAL, "`disproved` if it has failed `cmdrill --fence`."),
 	FIELD("stop_ns", INTEGER | OPTIONAL,
 	      "The time from a request until the machine stands still. Only a trusted device has "
 	      "it."),
@@ -498,6 +503,7 @@ const struct status_object status_problem = { "problem", FIELDS(
 	FIELD("why", STRING, "The end of that sentence, which gives the cause; may be empty."),
 	FIELD("error", STRING | OPTIONAL,
 	      "The beginning of why, if that is the error of a package, with its nodes."),
+	FIELD("fault", STRING | OPTIONAL, "Of a fence device, as in its status."),
 	FIELD("remedy", STRING, "What to do; may be empty."),
 	FIELD("command", STRING, "A command for that; may be empty."),
 	FIELD("takeover", STRING, "Whether another node could take over; see problems.rst.")

@@ -36,6 +36,7 @@ static struct story_record record_of(const struct story_case *c, const json_t *f
 		.owner = story_field(&event, "owner"),
 		.instance = story_field(&event, "instance"),
 		.text = story_field(&event, "text"),
+		.fields = event.fields,
 		.run = story_number(&event, "run"),
 		.reason = *story_field(&event, "reason") ? (int)story_number(&event, "reason") : -1,
 		.auto_run = !story_has(&event, "auto_run", "0"),

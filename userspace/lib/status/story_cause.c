@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <base/base_sentence.h>
 #include <pkg/pkg.h>
 
 #define SECOND_US	(1000 * (s64)US_PER_MS)
@@ -253,15 +254,6 @@ static void guess_switched(struct story_case *c)
 			  "or was cut off: check its network and its host.", c->lost);
 }
 
-static bool tells_of_reset(const struct story_case *c, const char *text)
-{
-	char own[100], other[100];
-
-	base_str_print(own, sizeof(own), " %s was reset", c->lost);
-	base_str_print(other, sizeof(other), " had %s reset", c->lost);
-	return strstr(text, own) || strstr(text, other);
-}
-
 /* A record keeps its text long after the reset, so only the last step before the loss counts. */
 static const struct story_event *reset_for_another(const struct story_case *c)
 {
@@ -278,7 +270,7 @@ static const struct story_event *reset_for_another(const struct story_case *c)
 		if ((story_is(event, "package-recovery") && story_has(event, "step", "reset")) ||
 		    (story_is(event, "package-stall") && story_has(event, "reset", "1")) ||
 		    (story_is(event, "package-why") && story_has(event, "state", "halting") &&
-		     tells_of_reset(c, story_field(event, "text"))))
+		     base_sentence_is(event->fields, "reset", c->lost)))
 			return event;
 	}
 	return NULL;
@@ -290,7 +282,7 @@ static bool say_deliberate(struct story_case *c)
 	const struct story_event *other = reset_for_another(c);
 
 	for (const struct story_record *record = c->first; record && record <= c->last; record++) {
-		if (!tells_of_reset(c, record->text))
+		if (!base_sentence_is(record->fields, "reset", c->lost))
 			continue;
 		story_say(c, "seen", "The reset was deliberate: %s.", record->text);
 		return true;
@@ -438,13 +430,13 @@ static bool say_failed_starts(struct story_case *c)
 		const char *node = story_failed_start(c, record);
 		const char *why = *record->text ? record->text : "the reason is not recorded";
 		/* What came of the failure differs from node to node, and is over. */
-		const char *retry = strstr(why, "; the cluster tries again");
+		size_t length = base_sentence_cause_length(record->fields) ?: strlen(why);
 
 		if (!node)
 			continue;
 		any = true;
-		repeated |= !story_say_on(c, "seen", head, node, " failed: %.*s.",
-					  (int)(retry ? (size_t)(retry - why) : strlen(why)), why);
+		repeated |= !story_say_on(c, "seen", head, node, " failed: %.*s.", (int)length,
+					  why);
 		if (record > c->first)
 			say_storage(c, node, record[-1].at_us, record->at_us);
 		say_standby(c, node, record->at_us);

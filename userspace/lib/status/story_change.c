@@ -2,6 +2,7 @@
 #include "story_change.h"
 
 #include <base/base.h>
+#include <conf/conf_redact.h>
 #include <pkg/pkg.h>
 
 #define US_PER_S	(1000 * (s64)US_PER_MS)
@@ -67,7 +68,7 @@ static bool is_about(const char *line, const char *package)
 {
 	char head[CONF_NAME_MAX + 16];
 
-	base_str_print(head, sizeof(head), "package %s", package);
+	base_str_print(head, sizeof(head), CONF_LINE_PACKAGE "%s", package);
 	return line && !strncmp(line, head, strlen(head)) && strchr(":, ", line[strlen(head)]);
 }
 

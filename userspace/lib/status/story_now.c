@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include <assist/assist.h>
+#include <base/base_sentence.h>
 #include <pkg/pkg.h>
 
 #define TEXT_MAX	400
@@ -248,10 +249,10 @@ static void log_of(struct story_case *c, const char *node, json_t *told)
 }
 
 /* The cause can change while the interface is down: a renamed one has lost its link first. */
-static const char *latest_cause(const struct story_case *c, const struct story_event *fault)
+static const json_t *latest_cause(const struct story_case *c, const struct story_event *fault)
 {
 	const struct story_event *end = c->events->event + c->events->count;
-	const char *why = story_field(fault, "why");
+	const json_t *fields = fault->fields;
 
 	for (const struct story_event *event = fault; event < end; event++) {
 		if (strcmp(event->node, fault->node) ||
@@ -260,20 +261,22 @@ static const char *latest_cause(const struct story_case *c, const struct story_e
 		if (story_is(event, "interface-up"))
 			break;
 		if (story_is(event, "interface-down"))
-			why = story_field(event, "why");
+			fields = event->fields;
 	}
-	return why;
+	return fields;
 }
 
 static void interface_advise(struct story_case *c, const struct story_event *fault)
 {
-	const char *interface = story_field(fault, "interface"), *why = latest_cause(c, fault);
+	const char *interface = story_field(fault, "interface");
+	const json_t *cause = latest_cause(c, fault);
 
-	if (strstr(why, "no such interface"))
+	if (base_sentence_is(cause, "fault", "absent"))
 		story_todo(c, "ip -br address", "On %s: interface %s was renamed or removed. Give "
 			   "it that name again, or put its new name into the cluster file.",
 			   fault->node, interface);
-	else if (strstr(why, "route") || strstr(why, "address"))
+	else if (base_sentence_is(cause, "fault", "no_route") ||
+		 base_sentence_is(cause, "fault", "no_address"))
 		story_todo(c, "ip route", "On %s: check the addresses and routes of interface %s.",
 			   fault->node, interface);
 	else

@@ -44,6 +44,7 @@ struct story_record {
 	const char *state;
 	const char *owner;		/* "-": none */
 	const char *text;
+	const json_t *fields;		/* of its event package-why */
 	s64 run;
 	int reason;			/* enum pkg_reason; -1: not recorded */
 	bool auto_run;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include <base/base_sentence.h>
 #include <log/event_redact.h>
 #include <pkg/pkg.h>
 
@@ -12,12 +13,10 @@
 
 bool story_recovery_has_reset(const struct story_case *c)
 {
-	char words[100];
-
-	base_str_print(words, sizeof(words), "; %s was reset for it", c->lost ?: "");
 	for (const struct story_record *r = c->first; r && r <= c->last; r++)
 		if ((r->reason == PKG_WHY_HALT_SCRIPT || r->reason == PKG_WHY_HALT_TIMEOUT) &&
-		    strstr(r->text, words))
+		    base_sentence_is(r->fields, "reset", c->lost) &&
+		    !base_sentence_is(r->fields, "stalled", "1"))
 			return true;
 	return false;
 }

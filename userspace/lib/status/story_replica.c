@@ -46,11 +46,16 @@ static const char *failure_below(const struct story_case *c)
 void story_replica_reword(const struct story_case *c, const struct story_event *event, char *text,
 			  size_t size)
 {
-	char *reason = strstr(text, pkg_reason_name(PKG_WHY_DEPENDENCY));
+	struct story_event reworded = *event;
+	json_auto_t *fields = NULL;
 
-	if (reason && failure_below(c) && story_has(event, "package", c->package))
-		snprintf(reason, size - (size_t)(reason - text), "its replica on %s failed",
-			 c->from);
+	if (!story_is(event, "package-why") || !failure_below(c) ||
+	    !story_has(event, "package", c->package) ||
+	    story_number(event, "reason") != PKG_WHY_DEPENDENCY)
+		return;
+	reworded.fields = fields = json_copy((json_t *)event->fields);
+	json_object_set_new(fields, "text", utf8_sprintf("its replica on %s failed", c->from));
+	story_words(&reworded, text, size);
 }
 
 const char *story_reason(const struct story_case *c, const struct story_record *record)

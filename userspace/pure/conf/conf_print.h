@@ -33,6 +33,7 @@ int conf_print_error(const struct conf_report *report, const struct conf_error *
  * struct conf_change - one difference between two configurations
  * @where: "NODE_NAME n1, NETWORK_INTERFACE eth1" or "package web"; "" for the
  *	cluster
+ * @of_waits: it is about the longer takeover waits while a timeout is being changed
  * @old, @new: as in a file; NULL where there is none
  * @old_shown, @new_shown: the same for everybody, with "(hidden)" for a value that is not
  * @offline: may be applied only while the cluster is down
@@ -49,6 +50,7 @@ struct conf_change {
 	bool offline;
 	bool moved;
 	bool at_start;
+	bool of_waits;
 	const char *package;
 };
 

@@ -8,6 +8,14 @@
 /* Stands for the rest. */
 #define CONF_HIDDEN_TEXT "(hidden)"
 
+/* The words of the history's lines. They are stored, so tidy refuses a change. */
+#define CONF_LINE_CLUSTER	"new cluster "
+#define CONF_LINE_PACKAGE	"package "
+#define CONF_LINE_NEW		"new "
+#define CONF_LINE_REMOVED	"removed "
+#define CONF_LINE_MOVED		"moved up "
+#define CONF_LINE_ARROW		" -> "
+
 struct conf_keyword;
 
 /**

@@ -47,6 +47,12 @@
 #define HOLD_NAME_MAX		39
 #define HOLD_PURPOSE_MAX	63
 
+/*
+ * Purposes are stored and travel between releases, so tidy refuses a change of these words.
+ * The name of a package follows the first two; the second is for the holds of fs_name.
+ */
+#define HOLD_FOR_PACKAGE	"package "
+#define HOLD_FOR_MOUNT		"mount of package "
 /* Purposes of holds that their daemon releases by itself in a moment. */
 #define HOLD_FOR_VG_TIDYING	"cmlvmd, which cleans up"
 #define HOLD_FOR_TAPE_TIDYING	"cmtaped, which cleans up"

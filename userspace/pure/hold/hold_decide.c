@@ -218,7 +218,7 @@ static bool may_write(struct hold *hold, const struct hold_record *record)
 /* The package manager has decided how long a package waits for its own former run. */
 static bool same_package(const struct hold_thing *held, const struct hold_thing *wanted)
 {
-	static const char plain[] = "package ", mount[] = "mount of package ";
+	static const char plain[] = HOLD_FOR_PACKAGE, mount[] = HOLD_FOR_MOUNT;
 
 	for (u16 i = 0; held->purpose[i] || wanted->purpose[i]; i++)
 		if (held->purpose[i] != wanted->purpose[i])

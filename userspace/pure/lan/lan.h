@@ -175,5 +175,7 @@ void lan_node_state(const struct lan_node *node, struct lan_state *state);
 
 /* "no link", ... */
 const char *lan_status_name(enum lan_status status);
+/* The same as one word that never changes, for programs. */
+const char *lan_status_id(enum lan_status status);
 
 #endif

@@ -212,3 +212,15 @@ const char *lan_status_name(enum lan_status status)
 
 	return status < LAN_STATUSES ? names[status] : "failed";
 }
+
+const char *lan_status_id(enum lan_status status)
+{
+	static const char *const ids[LAN_STATUSES] = {
+		[LAN_UP] = "up", [LAN_NO_LINK] = "no_link", [LAN_ABSENT] = "absent",
+		[LAN_PORT] = "port", [LAN_DISABLED] = "disabled", [LAN_SILENT] = "silent",
+		[LAN_NO_ADDRESS] = "no_address", [LAN_NO_UPLINK] = "no_uplink",
+		[LAN_NO_ROUTE] = "no_route",
+	};
+
+	return status < LAN_STATUSES ? ids[status] : "failed";
+}

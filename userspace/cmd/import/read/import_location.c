@@ -58,6 +58,7 @@ struct located {
 	bool has_nodes;
 	struct located *next;
 	u64 disliked;
+	const char *id;
 };
 
 static void score_add(const struct location *location, struct resource *target, u64 nodes,
@@ -66,7 +67,8 @@ static void score_add(const struct location *location, struct resource *target, 
 	struct import *im = location->im;
 	struct located *located = arena_take(im->arena, sizeof(*located));
 
-	*located = (struct located){ target, location->entry, false, im->located, 0 };
+	*located = (struct located){ target, location->entry, false, im->located, 0,
+				     element_text(location->element, "id") };
 	im->located = located;
 	target->named |= nodes;
 	for (unsigned int i = 0; i < im->node_count; i++) {
@@ -251,10 +253,10 @@ static void location_judge(struct import *im, const struct located *located)
 			    "it does not fail back from its last node");
 	if (package && package->role && package->spread)
 		import_note(im, entry, "their order decides only between replicas of equal score");
-	if (!strncmp(entry->subject, "constraint drbd-fence-", strlen("constraint drbd-fence-")))
+	if (!strncmp(located->id, "drbd-fence-", strlen("drbd-fence-")))
 		import_note(im, entry, "DRBD's handler has left it, because a disk is stale; add "
 			    "that node to the package once its disk is up to date");
-	if (!strncmp(entry->subject, "constraint cli-", strlen("constraint cli-")))
+	if (!strncmp(located->id, "cli-", strlen("cli-")))
 		import_note(im, entry,
 			    "a manual move has left it, so see whether it is still wanted");
 }

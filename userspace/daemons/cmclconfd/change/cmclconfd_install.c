@@ -53,8 +53,11 @@ static json_t *answer_of(const struct clconfd_party *party, unsigned int i)
 	const struct clconfd_call *call = &party->call[i];
 	json_t *faults = json_object_get(call->result, "faults");
 
+	/* A node refuses "verify" with EINVAL if it cannot decode the configuration. */
 	if (call->error)
-		return utf8_pack("{s:s,s:s}", "name", call->node, "error", call->text);
+		return utf8_pack("{s:s,s:s,s:s*}", "name", call->node, "error", call->text, "fault",
+				 call->error == -EINVAL && !strcmp(call->op, "verify") ?
+				 "unreadable" : NULL);
 	return utf8_pack("{s:s,s:I,s:O}", "name", call->node, "generation",
 			 party->generation[i], "faults", faults);
 }

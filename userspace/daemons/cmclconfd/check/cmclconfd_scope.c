@@ -4,9 +4,8 @@
 
 #include <stdlib.h>
 #include <conf/conf_print.h>
+#include <conf/conf_redact.h>
 #include <conf/conf_replica.h>
-
-#define PACKAGE		"package "
 
 struct search {
 	struct clconfd_scope *scope;
@@ -33,9 +32,9 @@ static void change_take(void *arg, const struct conf_change *change)
 {
 	char name[CONF_NAME_MAX + 1];
 
-	if (strncmp(change->where, PACKAGE, strlen(PACKAGE)))
+	if (strncmp(change->where, CONF_LINE_PACKAGE, strlen(CONF_LINE_PACKAGE)))
 		return;
-	base_str_print(name, sizeof(name), "%s", change->where + strlen(PACKAGE));
+	base_str_print(name, sizeof(name), "%s", change->where + strlen(CONF_LINE_PACKAGE));
 	name[strcspn(name, ",")] = '\0';
 	include(arg, name);
 }

@@ -10,6 +10,7 @@
 #include <base/base_json.h>
 #include <base/child.h>
 #include <conf/conf_item.h>
+#include <conf/conf_redact.h>
 
 #define TELL_NS		(5 * BASE_NS_PER_S)
 
@@ -48,7 +49,7 @@ static json_t *summary_of(const struct conf_package *package, const json_t *faul
 	int count = 0;
 	size_t at;
 
-	base_str_print(prefix, sizeof(prefix), "package %s: ", package->name);
+	base_str_print(prefix, sizeof(prefix), CONF_LINE_PACKAGE "%s: ", package->name);
 	json_array_foreach(faults, at, fault)
 		if ((base_json_is(fault, "severity", "error") ||
 		     base_json_flag(fault, "no_takeover")) && !count++)

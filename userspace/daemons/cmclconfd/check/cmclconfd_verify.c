@@ -16,6 +16,7 @@
 #include <base/base_space.h>
 #include <conf/conf_address.h>
 #include <conf/conf_item.h>
+#include <conf/conf_redact.h>
 #include <gates/gates.h>
 #include <installed/module.h>
 #include <unistd.h>
@@ -258,7 +259,7 @@ static void check_package(struct verify *verify, const struct conf_package *pack
 	const struct conf_item *item = NULL;
 	char owner[CONF_NAME_MAX + 16];
 
-	base_str_print(owner, sizeof(owner), "package %s", package->name);
+	base_str_print(owner, sizeof(owner), CONF_LINE_PACKAGE "%s", package->name);
 	verify->package = package;
 	if (package->script_log_file)
 		check_log(verify, package);

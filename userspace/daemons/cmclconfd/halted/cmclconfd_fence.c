@@ -29,6 +29,7 @@ static void disproved_discard(struct fence_call *calls, size_t count)
 		if (calls[i].answer.stop_ms == FENCE_DISPROVED)
 			calls[i].answer = (struct fence_answer){
 				.state = FENCE_FAILED, .text = FENCE_DISPROVED_WHY,
+				.stop_ms = FENCE_DISPROVED,
 			};
 }
 
@@ -51,7 +52,7 @@ static void fault_add(json_t *faults, const struct conf *conf, const struct conf
 	const char *why = state != FENCE_IS_OFF ? call->answer.text : "it says that the machine is "
 			  "off; if the node runs, its FENCE_PARAM lines name another machine";
 	/* Most agents report a wrong password as a missing plug or as a timeout. */
-	bool unclear = state == FENCE_FAILED && strcmp(why, FENCE_DISPROVED_WHY);
+	bool unclear = state == FENCE_FAILED && call->answer.stop_ms != FENCE_DISPROVED;
 
 	json_array_append_new(faults, utf8_pack(
 		"{s:s, s:o}", "severity", state == FENCE_INVALID ? "error" : "warning", "text",

@@ -16,6 +16,7 @@ enum cmcld_device_state {
 struct cmcld_device_status {
 	enum cmcld_device_state state;
 	bool measured;
+	bool disproved;		/* it is WRONG because it has failed its drill */
 	u64 stop_ns;
 	char why[FENCE_TEXT_MAX];
 };

@@ -11,6 +11,7 @@
 #include <assist/assist_migration.h>
 #include <assist/assist_service.h>
 #include <base/base.h>
+#include <ipc/holder.h>
 
 #include <dirent.h>
 #include <stdlib.h>
@@ -25,7 +26,7 @@ static const char *name_of(const struct assistd_job *job, const char *type)
 
 static void say_for(const struct assistd_job *job, char *out, size_t size)
 {
-	base_str_print(out, size, "package %s", job->batch->package->def.name);
+	base_str_print(out, size, HOLD_FOR_PACKAGE "%s", job->batch->package->def.name);
 }
 
 /* ---- who has its volumes open ---- */

@@ -2,6 +2,7 @@
 /* One health probe. It runs in a child, so that the timeout covers name resolution, too. */
 #include "cmservice.h"
 
+#include <base/base_phrase.h>
 #include <base/child_start.h>
 
 #include <fcntl.h>
@@ -75,7 +76,7 @@ static bool http_get(const struct attempt *attempt, int fd)
 		if (read(fd, body, sizeof(body)) <= 0)
 			break;
 	}
-	dprintf(attempt->why_fd, "HTTP status %u", (unsigned int)status);
+	dprintf(attempt->why_fd, PHRASE_PROBE_HTTP "%u", (unsigned int)status);
 	return status >= 200 && status < 400;
 }
 
@@ -114,12 +115,12 @@ bool service_probe_within(const struct service *service, int connect_us, char *w
 	attempt.why_fd = ends[1];
 	code = service_child_call(attempt_run, &attempt, service->probe_timeout_ns);
 	if (code == -ETIMEDOUT)
-		base_str_print(why, size, "no answer within %g s",
+		base_str_print(why, size, PHRASE_PROBE_SILENT " within %g s",
 			       (double)service->probe_timeout_ns / BASE_NS_PER_S);
 	else if (code < 0)
 		base_str_print(why, size, "%s", strerror(-code));
 	else if (read(ends[0], why, size - 1) <= 0)
-		base_str_print(why, size, "exit %d", code);
+		base_str_print(why, size, PHRASE_PROBE_EXIT "%d", code);
 	close(ends[0]);
 	close(ends[1]);
 	return !code;

@@ -145,10 +145,12 @@ static bool failure_count(struct member *member, const struct unit_state *state)
 				    SLOW_LOOP_FAILURES : LOOP_FAILURES);
 }
 
-static enum health_verdict member_failed(struct service *service, const char *unit,
-					 const char *how)
+/* @loops: systemd restarts it, and it fails again. */
+static enum health_verdict member_failed(struct service *service, const char *unit, bool loops)
 {
-	if (service_unit_is_new() || strcmp(how, "has failed"))
+	const char *how = loops ? "fails again and again" : "has failed";
+
+	if (service_unit_is_new() || loops)
 		service_output_log(service, unit);
 	service_fail(service, ASSIST_CAUSE_UNIT, "%s of %s %s (result: %s); see journalctl -u %s",
 		     unit, service->unit, how, service_bus_property(unit, "Result"), unit);
@@ -193,12 +195,12 @@ static enum health_verdict member_look(struct service *service, struct member *m
 			return HEALTH_UP;
 		}
 		if (member->counts && failure_count(member, &state))
-			return member_failed(service, member->unit, "fails again and again");
+			return member_failed(service, member->unit, true);
 	}
 	if (state.job || !unit_is_down(&state))
 		return HEALTH_COMING;
 	if (member->counts && !strcmp(state.active, "failed"))
-		return member_failed(service, member->unit, "has failed");
+		return member_failed(service, member->unit, false);
 	return member->was_up ? member_ended(service, member, &state) : HEALTH_DOWN;
 }
 
@@ -254,7 +256,7 @@ bool service_health_blame(struct service *service)
 		const char *unit = health.member[i].unit;
 
 		if (service_bus_state(unit, &state) >= 0 && !strcmp(state.active, "failed")) {
-			member_failed(service, unit, "has failed");
+			member_failed(service, unit, false);
 			return true;
 		}
 	}

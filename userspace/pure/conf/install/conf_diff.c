@@ -206,6 +206,8 @@ static void report(struct diff *diff, const struct record *old, const struct rec
 		.offline = record->keyword->flags & CONF_OFFLINE,
 		.moved = moved,
 		.at_start = waits_for_start(record->keyword),
+		.of_waits = record->keyword->tag == CONF_TAG_WAIT_TIMEOUT ||
+			    record->keyword->tag == CONF_TAG_WAIT_MARGIN,
 		.package = diff->package,
 	};
 
@@ -213,7 +215,7 @@ static void report(struct diff *diff, const struct record *old, const struct rec
 	if (record->keyword->tag == CONF_TAG_NODE_ID && !record->pair)
 		return;
 	if (diff->package) {
-		conf_out_text(&out, "package ");
+		conf_out_text(&out, CONF_LINE_PACKAGE);
 		conf_out_text(&out, diff->package);
 	}
 	say_block(old ? &diff->old : &diff->new, record->block, &out);

@@ -3,7 +3,6 @@
 #include <conf/keyword/conf_store.h>
 
 #define PATH_BYTES	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._+-"
-#define ARROW		" -> "
 
 static bool is_command(const struct conf_keyword *keyword)
 {
@@ -46,9 +45,9 @@ static const char *value_cut(const struct conf_keyword *keyword, const char *val
 /* The same for all that follows the keyword. */
 static const char *values_cut(const struct conf_keyword *keyword, const char *rest)
 {
-	const char *only = after(rest, "new ") ?: after(rest, "removed ") ?:
-			   after(rest, "moved up ");
-	const char *end = value_cut(keyword, only ?: rest), *new = after(end, ARROW);
+	const char *only = after(rest, CONF_LINE_NEW) ?: after(rest, CONF_LINE_REMOVED) ?:
+			   after(rest, CONF_LINE_MOVED);
+	const char *end = value_cut(keyword, only ?: rest), *new = after(end, CONF_LINE_ARROW);
 
 	return only || !new || end == rest ? end : value_cut(keyword, new);
 }
@@ -66,7 +65,7 @@ size_t conf_redact_change(const char *line)
 {
 	const char *name = line, *rest;
 
-	if (after(line, "new cluster "))
+	if (after(line, CONF_LINE_CLUSTER))
 		return strlen(line);
 	/* The keyword is the first part before a colon that has no blank. */
 	for (const char *at = line; *at; at++) {

@@ -6,9 +6,11 @@
 
 #define OPEN_PORT	"Open that port between the nodes, or wait until one of them has withdrawn"
 #define REPAIR_DISK	"Repair that file system"
-#define AWAIT_NODES	"Reconnect the missing nodes, or wait until the others go on without them"
 /* If no member is missing, a new view follows an isolation within this time. */
 #define REGROUP_NS(conf)	((conf)->cluster.member_timeout_ns + 2 * BASE_NS_PER_S)
+
+static const char await_nodes[] =
+	"Reconnect the missing nodes, or wait until the others go on without them";
 
 /* Names a session that node @id lacks: with @peer, or with any member if that is 0. */
 static bool loss_print(const struct cmcld_snapshot *snapshot, u16 id, u16 peer,
@@ -81,7 +83,7 @@ static const char *stall_print(const struct cmcld_snapshot *snapshot, char text[
 	if (snapshot->isolated.regroups) {
 		base_str_copy(text, CMCLD_STALL_TEXT,
 			      "the members wait for nodes that are missing since an outage");
-		return AWAIT_NODES;
+		return await_nodes;
 	}
 	base_str_print(text, CMCLD_STALL_TEXT, "%s", snapshot->overdue ?
 		       "a change of members does not get enough votes" :
@@ -131,8 +133,8 @@ json_t *cmcld_stall_of_cluster(const struct cmcld_snapshot *snapshot, json_t *js
 
 	if (!snapshot->stuck && !awaits_nodes(snapshot))
 		return json;
-	if (!strcmp(stall_print(snapshot, text), AWAIT_NODES))
-		json_object_set_new(json, "stuck_remedy", utf8_string(AWAIT_NODES "."));
+	if (stall_print(snapshot, text) == await_nodes)
+		json_object_set_new(json, "stuck_remedy", utf8_sprintf("%s.", await_nodes));
 	json_object_set_new(json, "stuck", utf8_string(text));
 	return json;
 }

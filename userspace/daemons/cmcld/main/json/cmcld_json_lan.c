@@ -26,6 +26,11 @@ static const char *why_down(const struct lan_state *lan, u8 i)
 	return lan->status[i] == LAN_UP ? NULL : lan_status_name(lan->status[i]);
 }
 
+static const char *fault_of(const struct lan_state *lan, u8 i)
+{
+	return lan->status[i] == LAN_UP ? NULL : lan_status_id(lan->status[i]);
+}
+
 static const char *dead_port(const struct lan_state *lan, u8 i)
 {
 	return *lan->dead_port[i] ? lan->dead_port[i] : NULL;
@@ -74,14 +79,14 @@ json_t *cmcld_json_interfaces(const struct cmcld_snapshot *snapshot, int index,
 			const struct conf_subnet *subnet = &cluster->subnet[address->subnet];
 
 			json_array_append_new(list, utf8_pack(
-				"{s:s, s:o, s:s, s:b, s:o, s:s*, s:s*, s:s*, s:s*}",
+				"{s:s, s:o, s:s, s:b, s:o, s:s*, s:s*, s:s*, s:s*, s:s*}",
 				"name", all[i].name,
 				"address", address_json(&address->address),
 				"status", interface_status(snapshot, index, i, subnet->path, paths),
 				"heartbeat", (int)address->heartbeat,
 				"subnet", address_json(&subnet->network),
-				"why", why_down(lan, i), "moved_to", standby,
-				"dead_port", dead_port(lan, i),
+				"why", why_down(lan, i), "fault", fault_of(lan, i),
+				"moved_to", standby, "dead_port", dead_port(lan, i),
 				"standby_status", standby ? status_word(lan, lan->at[i]) : NULL));
 		}
 	}
@@ -99,8 +104,10 @@ static json_t *standby_json(const struct conf_node *node, const struct lan_state
 		if (i != own && lan->at[i] == own)
 			carries = node->interface[i].name;
 	}
-	return utf8_pack("{s:s, s:s, s:s*, s:s*, s:o, s:s*}", "name", node->interface[own].name,
+	return utf8_pack("{s:s, s:s, s:s*, s:s*, s:s*, s:o, s:s*}",
+			 "name", node->interface[own].name,
 			 "status", status_word(lan, own), "why", why_down(lan, own),
+			 "fault", fault_of(lan, own),
 			 "carries", carries, "covers", covers, "dead_port", dead_port(lan, own));
 }
 

@@ -28,7 +28,7 @@ static bool asks_for(const struct cmcld_job *job, enum cmcld_op op)
 /* The start of a package would fail for good, so its holds wait. */
 static bool outwaits_stall(const struct cmcld_job *job)
 {
-	static const char package[] = "package ";
+	static const char package[] = HOLD_FOR_PACKAGE;
 
 	return asks_for(job, CMCLD_OP_HOLD) &&
 	       !strncmp(job->asked.thing.purpose, package, sizeof(package) - 1);

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <base/base_json.h>
+#include <base/base_phrase.h>
 #include <pkg/pkg_layout.h>
 
 #include "cmcld_effects.h"
@@ -100,7 +101,7 @@ static void refuse_standby(struct cmcld_job *job, u16 node, struct pkg_preview_r
 	char text[CMCLD_REPLY_TEXT_MAX], enable[3 * CONF_NAME_MAX + 50];
 
 	enable_print(enable, sizeof(enable), job, node, room, preview->stranded);
-	base_str_print(text, sizeof(text), "%.*s%s%s. Nothing was changed; -f puts %s in standby "
+	base_str_print(text, sizeof(text), "%.*s%s%s" PHRASE_UNCHANGED "; -f puts %s in standby "
 		       "all the same", 380 - (int)strlen(enable),
 		       base_json_text_or(effect, "text", json_string_value(plain)),
 		       package->type == CONF_FAILOVER ? "" : ", and would run nowhere", enable,

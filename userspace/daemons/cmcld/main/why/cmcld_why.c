@@ -28,6 +28,7 @@ struct sentence {
 	const struct conf_package *package;
 	const struct pkg_status *status;
 	char *text;
+	struct cmcld_why_facts facts;
 };
 
 __attribute__((format(printf, 2, 3)))
@@ -48,6 +49,15 @@ static const char *node_name(const struct sentence *s)
 	return node ? node->name : "a node that was removed";
 }
 
+/* Notes that the node was reset on purpose.  Return: its name. */
+static const char *reset_note(struct sentence *s)
+{
+	const struct conf_node *node = conf_node_by_id(s->conf, s->status->fact.node);
+
+	s->facts.reset = node ? node->name : NULL;
+	return node_name(s);
+}
+
 static void say_age(const struct sentence *s, u32 ms)
 {
 	if (ms == PKG_RAN_UNKNOWN)
@@ -65,13 +75,13 @@ static void say_age(const struct sentence *s, u32 ms)
 }
 
 /* "web-srv ended with status 0 after 0.4 s; it must stay in the foreground" */
-static void say_service(const struct sentence *s)
+static void say_service(struct sentence *s)
 {
 	const struct pkg_fact *fact = &s->status->fact;
 	int status = fact->status;
 
-	say(s, "%s %s", s->package->service[fact->service - 1].name,
-	    assist_cause_words(status) ?: "ended");
+	s->facts.service = s->package->service[fact->service - 1].name;
+	say(s, "%s %s", s->facts.service, assist_cause_words(status) ?: "ended");
 	if (status != PKG_EXIT_UNKNOWN && WIFEXITED(status))
 		say(s, " with status %d", WEXITSTATUS(status));
 	else if (status != PKG_EXIT_UNKNOWN && WIFSIGNALED(status))
@@ -96,7 +106,7 @@ const char *cmcld_why_cause(const struct conf *conf, const struct pkg_status *st
 	return conf->package[status->fact.by - 1].name;
 }
 
-static void say_fault(const struct sentence *s)
+static void say_fault(struct sentence *s)
 {
 	const struct pkg_fact *fact = &s->status->fact;
 	const char *cause = cmcld_why_cause(s->conf, s->status);
@@ -115,7 +125,7 @@ static void say_fault(const struct sentence *s)
 		return;
 	if (fact->by && fact->by <= s->conf->package_count)
 		say(s, ": package %s had %s reset", s->conf->package[fact->by - 1].name,
-		    node_name(s));
+		    reset_note(s));
 	else
 		say(s, ": %s", node_name(s));
 }
@@ -129,11 +139,12 @@ static bool may_reset(enum pkg_reason why)
 	       why == PKG_WHY_DISKS || why == PKG_WHY_HALT_SCRIPT;
 }
 
-static void say_disabled(const struct sentence *s)
+static void say_disabled(struct sentence *s)
 {
 	u32 period_s = (u32)(s->package->fail_fast_period_ns / CORE_NS_PER_S);
 	u16 resets = s->status->resets;
 
+	s->facts.limit = true;
 	/* They are forgotten one day, and the package stays disabled. */
 	if (!resets)
 		say(s, "; disabled by its fail_fast_limit");
@@ -144,14 +155,14 @@ static void say_disabled(const struct sentence *s)
 	say(s, ": fix the cause, then run cmmodpkg -e %s", s->package->name);
 }
 
-static void say_reset(const struct sentence *s)
+static void say_reset(struct sentence *s)
 {
 	const struct pkg_status *status = s->status;
 
 	if (!may_reset(status->why))
 		return;
 	if (status->fact.node && status->fact.by)
-		say(s, "; %s was reset for it", node_name(s));
+		say(s, "; %s was reset for it", reset_note(s));
 	if (status->reset == PKG_RESET_LAST && !status->auto_run)
 		say_disabled(s);
 	if (status->reset == PKG_RESET_DENIED && status->untried &&
@@ -162,25 +173,28 @@ static void say_reset(const struct sentence *s)
 		    status->instance ? ", or fail_fast_limit was reached" : "");
 }
 
-static void say_stall(const struct sentence *s)
+static void say_stall(struct sentence *s)
 {
 	char words[CMCLD_WHY_MAX];
 
 	if (s->status->stall)
 		say(s, "; %s", cmcld_why_stall(s->conf, s->package, s->status, words));
+	s->facts.stalled = s->status->stall == PKG_STALL_RESET;
+	if (s->facts.stalled)
+		reset_note(s);
 }
 
 static struct sentence begin(const struct conf *conf, u16 package,
 			     const struct pkg_status *status, char *text)
 {
 	text[0] = '\0';
-	return (struct sentence){ conf, &conf->package[package], status, text };
+	return (struct sentence){ conf, &conf->package[package], status, text, { } };
 }
 
 void cmcld_why_fault(const struct conf *conf, u16 package, const struct pkg_status *status,
 		     char text[CMCLD_WHY_MAX])
 {
-	const struct sentence s = begin(conf, package, status, text);
+	struct sentence s = begin(conf, package, status, text);
 
 	say_fault(&s);
 	say_stall(&s);
@@ -207,7 +221,7 @@ static void say_detached(const struct sentence *s)
 }
 
 /* A unit that was restarted through systemd has no failure to show. */
-static void say_restarting(const struct sentence *s)
+static void say_restarting(struct sentence *s)
 {
 	say(s, "a service is being restarted");
 	if (!knows_service(s) || !(s->status->failing >> (s->status->fact.service - 1) & 1))
@@ -216,20 +230,20 @@ static void say_restarting(const struct sentence *s)
 	say_service(s);
 }
 
-void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_status *status,
-		     char text[CMCLD_WHY_MAX])
+struct cmcld_why_facts cmcld_why_print(const struct conf *conf, u16 package,
+				       const struct pkg_status *status, char text[CMCLD_WHY_MAX])
 {
-	const struct sentence s = begin(conf, package, status, text);
+	struct sentence s = begin(conf, package, status, text);
 
 	if (status->status == PKG_STATUS_DETACHED) {
 		say_detached(&s);
-		return;
+		return s.facts;
 	}
 	if (status->maintenance)
 		say(&s, "in maintenance mode (cmmodpkg -m off ends it); last change: ");
 	if (status->failing) {
 		say_restarting(&s);
-		return;
+		return s.facts;
 	}
 	say_fault(&s);
 	say(&s, "%s", cmcld_why_migration(conf, package, status, (char[CMCLD_WHY_MAX]){ 0 }));
@@ -238,11 +252,14 @@ void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_stat
 		say(&s, "; %s", cmcld_why_recovery(conf, status, (char[CMCLD_WHY_MAX]){ 0 }));
 	else if (!status->stall)
 		say_reset(&s);
-	if (status->retry_s)
+	if (status->retry_s) {
+		s.facts.cause_bytes = strlen(text);
 		say(&s, "; the cluster tries again after a pause of %u s", status->retry_s);
+	}
 	if (status->displaces_none)
 		say(&s, "; no other package is halted for it again until cmmodpkg -e %s",
 		    s.package->name);
+	return s.facts;
 }
 
 static const char *location_words(const struct sentence *s, u16 other)
@@ -479,7 +496,7 @@ void cmcld_why_result(const struct conf *conf, const struct pkg_action *action,
 	bool known = action->package < conf->package_count;
 	const struct conf_package *package = known ? &conf->package[action->package] : NULL;
 	const struct conf_node *node = conf_node_by_id(conf, action->node);
-	const struct sentence s = { conf, package, NULL, text };
+	const struct sentence s = { conf, package, NULL, text, { } };
 
 	text[0] = '\0';
 	if (known && (say_remedy(&s, action, node) || say_move(&s, action, node)))

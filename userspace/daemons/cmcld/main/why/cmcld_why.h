@@ -9,11 +9,24 @@
 #define CMCLD_WHY_MAX	400
 
 /**
+ * struct cmcld_why_facts - what a sentence says, for programs
+ * @reset: the node that was reset on purpose, or NULL; @stalled: because a halt hung on storage
+ * @limit: the package was disabled by its fail_fast_limit
+ * @service: the service that has failed, or NULL
+ * @cause_bytes: where the news of a retry begins; 0: there is none
+ */
+struct cmcld_why_facts {
+	const char *reset, *service;
+	bool stalled, limit;
+	size_t cause_bytes;
+};
+
+/**
  * cmcld_why_print - the field "why" of the status; a text that does not fit is cut
  * @package: index in @conf
  */
-void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_status *status,
-		     char text[CMCLD_WHY_MAX]);
+struct cmcld_why_facts cmcld_why_print(const struct conf *conf, u16 package,
+				       const struct pkg_status *status, char text[CMCLD_WHY_MAX]);
 
 /* Only what went wrong, not what came of it. */
 void cmcld_why_fault(const struct conf *conf, u16 package, const struct pkg_status *status,

@@ -47,11 +47,11 @@ static bool accounted(const struct cmcld *cmcld, const struct hold_thing *thing)
 /* The package of this node that @thing was requested for: the purpose ends with "package NAME". */
 static const char *user_of(const struct cmcld *cmcld, const struct hold_thing *thing)
 {
-	const char *words = strstr(thing->purpose, "package ");
+	const char *words = strstr(thing->purpose, HOLD_FOR_PACKAGE);
 	struct pkg_status status;
 
 	for (u16 i = 0; words && i < cmcld->conf->package_count; i++) {
-		if (strcmp(words + strlen("package "), cmcld->conf->package[i].name))
+		if (strcmp(words + strlen(HOLD_FOR_PACKAGE), cmcld->conf->package[i].name))
 			continue;
 		cmcld_pkg_status(cmcld, i, &status);
 		if (status.node == cmcld->self)

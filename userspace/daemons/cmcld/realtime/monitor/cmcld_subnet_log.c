@@ -14,7 +14,8 @@ static void status_log(const char *name, u8 status)
 		return;
 	}
 	cmcld_log(LOG_WARNING, "Interface %s is down: %s", name, lan_status_name(status));
-	cmcld_event("interface-down", "interface=%s why=\"%s\"", name, lan_status_name(status));
+	cmcld_event("interface-down", "interface=%s fault=%s why=\"%s\"", name,
+		    lan_status_id(status), lan_status_name(status));
 }
 
 static void port_log(const char *name, const char *port)

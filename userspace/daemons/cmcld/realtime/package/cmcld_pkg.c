@@ -208,7 +208,7 @@ static void do_changed(struct cmcld *cmcld, const struct pkg_action *action)
 			    package_name(cmcld, package), now.run,
 			    pkg_state_name(now.state),
 			    now.node ? cmcld_node_name(cmcld, now.node) : "-");
-		cmcld_placed_event(cmcld, package, &now, why, enabled);
+		cmcld_placed_event(cmcld, package, &now, enabled);
 		if (now.waits.result != PKG_DONE) {
 			cmcld_why_obstacle(cmcld->conf, package, &now.waits, why);
 			cmcld_log(LOG_NOTICE, "Package %s waits: %s", package_name(cmcld, package),

@@ -9,6 +9,7 @@
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_pkg.h"
+#include "cmcld_why.h"
 #include "cmcld_why_recovery.h"
 
 #define PASSED_MAX	200
@@ -104,6 +105,20 @@ static void more_text(const struct cmcld *cmcld, const struct conf_package *repl
 		       by && by == replicas ? " primary=1" : "");
 }
 
+/* Appends the keys for what the sentence says. */
+static void facts_append(const struct cmcld_why_facts *facts, char text[PASSED_MAX])
+{
+	size_t used = strlen(text);
+	char cause[32] = "";
+
+	if (facts->cause_bytes)
+		base_str_print(cause, sizeof(cause), " cause_bytes=%zu", facts->cause_bytes);
+	base_str_print(text + used, PASSED_MAX - used, "%s%s%s%s%s%s%s",
+		       facts->service ? " service=" : "", facts->service ?: "",
+		       facts->reset ? " reset=" : "", facts->reset ?: "",
+		       facts->stalled ? " stalled=1" : "", facts->limit ? " limit=1" : "", cause);
+}
+
 bool cmcld_placed_enabled(const u8 *disabled, u8 retries, const struct pkg_status *now)
 {
 	for (size_t i = 0; i < sizeof(now->disabled); i++)
@@ -113,14 +128,16 @@ bool cmcld_placed_enabled(const u8 *disabled, u8 retries, const struct pkg_statu
 }
 
 void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg_status *now,
-			const char *why, bool enabled)
+			bool enabled)
 {
 	const struct conf_package *conf = &cmcld->conf->package[package];
 	const struct conf_package *replicas = conf_replicas_of(cmcld->conf, conf);
 	bool configured = conf->failover_policy == CONF_CONFIGURED_NODE && !now->instance;
-	char passed[PASSED_MAX], more[PASSED_MAX];
+	char passed[PASSED_MAX], more[PASSED_MAX], why[CMCLD_WHY_MAX];
+	const struct cmcld_why_facts facts = cmcld_why_print(cmcld->conf, package, now, why);
 
 	more_text(cmcld, replicas, now, more);
+	facts_append(&facts, more);
 	cmcld_event("package-why", "package=%s run=%u state=%s owner=%s reason=%d auto_run=%d "
 		    "lost=%s%s%s text=\"%s\"", conf->name, now->run, pkg_state_name(now->state),
 		    now->node ? cmcld_node_name(cmcld, now->node) : "-", now->why,

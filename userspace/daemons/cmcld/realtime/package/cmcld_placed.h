@@ -10,9 +10,9 @@
 /* Has an administrator enabled a node, since the record had @disabled and @retries? */
 bool cmcld_placed_enabled(const u8 *disabled, u8 retries, const struct pkg_status *now);
 
-/* The committed record of @package has become @now; @why: in words; @enabled: by hand. */
+/* The committed record of @package has become @now; @enabled: by hand. */
 void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg_status *now,
-			const char *why, bool enabled);
+			bool enabled);
 
 /* Logs a step of recovery_policy automatic. */
 void cmcld_placed_recovery(const struct cmcld *cmcld, u16 package, const struct pkg_status *now);

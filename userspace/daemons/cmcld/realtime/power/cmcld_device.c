@@ -47,6 +47,7 @@ static void state_set(struct cmcld *cmcld, struct cmcld_target *target,
 	enum cmcld_device_state before = status->state;
 
 	status->state = state;
+	status->disproved = false;
 	base_str_print(status->why, sizeof(status->why), "%s", why);
 	cmcld_publish_mark(cmcld);
 	if (state == before || (state == CMCLD_DEVICE_UP && before == CMCLD_DEVICE_UNKNOWN))
@@ -118,6 +119,7 @@ void cmcld_device_answer(struct cmcld *cmcld, struct cmcld_target *target,
 		return;
 	if (answer->stop_ms == FENCE_DISPROVED) {
 		distrust(cmcld, target, FENCE_DISPROVED_WHY);
+		device->status.disproved = true;
 	} else if (answer->state == FENCE_IS_ON) {
 		on_take(cmcld, target, answer->stop_ms);
 	} else if (!target->heard || target->heard != target->order.heard) {
