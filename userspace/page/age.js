@@ -71,7 +71,7 @@ function words(data, now) {
 }
 
 function staleWords() {
-	const why = link.error && link.error !== "no answer" ? ` (${link.error})` : "";
+	const why = link.error && !link.silent ? ` (${link.error})` : "";
 
 	if (!link.heardMs)
 		return `${location.host} does not answer${why}.`;

@@ -15,6 +15,13 @@ class Refusal extends Error {
 	}
 }
 
+/* There was no answer at all, so there is no reason to tell. */
+export class Silence extends Refusal {
+	constructor() {
+		super("no answer");
+	}
+}
+
 async function answerOf(response) {
 	let answer = null;
 
@@ -42,7 +49,7 @@ export async function get(path) {
 		return await answerOf(await fetch(addressOf(path), { signal: abort.signal,
 			cache: "no-store" }));
 	} catch (error) {
-		throw error instanceof Refusal ? error : new Refusal("no answer");
+		throw error instanceof Refusal ? error : new Silence();
 	} finally {
 		clearTimeout(timer);
 	}

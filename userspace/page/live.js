@@ -4,7 +4,7 @@
  * few seconds, since a stream of a node that has died just stays silent. Both end while nobody
  * sees the page.
  */
-import { get } from "./api.js";
+import { get, Silence } from "./api.js";
 import { isMigrating, isMoving } from "./judge.js";
 import { lastSteps, span, timeLine } from "./words.js";
 
@@ -37,11 +37,13 @@ export const data = {
 };
 
 /**
+ * @silent: @error only says that nothing came
  * @heardMs: last answer; @error: of the last question; @failures: questions without answer since
  * @asking: the page was hidden, and knows nothing new yet; @offsetMs: the node's clock minus ours
  */
 export const link = {
-	heardMs: 0, error: "", failures: 0, asking: false, offsetMs: 0, streaming: false,
+	heardMs: 0, error: "", silent: false, failures: 0, asking: false, offsetMs: 0,
+	streaming: false,
 };
 
 let changed = () => {};
@@ -133,8 +135,8 @@ async function poll() {
 		await pollOnce();
 	} catch (error) {
 		if (mine === visit)
-			Object.assign(link, { error: error.message, failures: link.failures + 1,
-				asking: false });
+			Object.assign(link, { error: error.message, silent: error instanceof Silence,
+				failures: link.failures + 1, asking: false });
 	}
 	if (mine !== visit)
 		return;

@@ -37,9 +37,9 @@ export function titleOf(problem) {
 
 /* Its cause, without the command that the remedy has, too. */
 export function causeOf({ why, command }) {
-	const advice = `: run ${command}`;
+	const before = why.slice(0, -command?.length), advice = /: \w+ $/;
 
-	return why.endsWith(advice) ? why.slice(0, -advice.length) : why;
+	return why.endsWith(command) && advice.test(before) ? before.replace(advice, "") : why;
 }
 
 /* The action that does what @command does: kind, name, verb and node. null: there is none. */

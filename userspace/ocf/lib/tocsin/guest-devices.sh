@@ -121,8 +121,8 @@ link_probe() {
 
 # NAME. A libvirtd that is too busy to answer proves nothing.
 network_is_active() {
-	virsh_at 8 "$HERE" net-list --name 2>&1 </dev/null |
-		grep -qxF -e "$1" -e "no answer from $HERE within 8 s"
+	{ virsh_at 8 "$HERE" net-list --name || [ "$virsh_status" != 137 ] || printf '%s\n' "$1"; } \
+		2>/dev/null </dev/null | grep -qxF -e "$1"
 }
 
 # NOUN NAME. Makes a sentence of $fault.
@@ -183,12 +183,14 @@ readiness_print() {
 			;;
 		esac
 		[ "$mode" != medium ] || mode=${medium_mode:-medium}
-		said=$(printf '%s\n' "$type $mode - $from" | missing_print)
+		# The status tells whether the storage has answered.
+		said=$(printf '%s\n' "$type $mode - $from" | { missing_print; [ "$health" != silent ]; })
+		answered=$?
 		case $said$type-$mode-$format in file-r[ow]-qcow2)
 			printf '%s\n' "$rows" | grep -q "^[a-z]* base $cache $drive " ||
 				said=$(backing_missing_print "$format" "$from")
 		esac
 		[ -z "$said" ] || printf '%s\n' "$prefix$said"
-		case $said in *" does not answer on "*) break ;; esac
+		[ $answered = 0 ] || break
 	done
 }

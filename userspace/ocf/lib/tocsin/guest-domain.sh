@@ -30,12 +30,13 @@ leave() {
 	exit "$code"
 }
 
-# SECONDS URI COMMAND...
+# SECONDS URI COMMAND... After a failure, $virsh_status is 137 if the time ran out.
 virsh_at() {
 	limit=$1
 	shift
 	timeout --foreground -s KILL "$limit" virsh -q -c "$@" && return
-	[ $? != 137 ] || echo "no answer from $1 within $limit s" >&2
+	virsh_status=$?
+	[ $virsh_status != 137 ] || echo "no answer from $1 within $limit s" >&2
 	return 1
 }
 

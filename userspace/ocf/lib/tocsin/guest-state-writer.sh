@@ -12,6 +12,7 @@ URGENT_MS=30
 BATCH_MS=1500
 RETRY_MS=5000
 RECHECK_MS=3600000
+NOT_REACHED="has not reached"
 
 # Advances $serial. The clock puts a new era above those that only an absent node knows.
 serial_advance() {
@@ -72,7 +73,7 @@ state_send() {
 	)
 	printf %s "$answers" >"$state.answers"
 	printf '%s\n' "$answers" |
-		sed -n "s/^\([^ ]*\) failed/the state of guest $domain has not reached \1:/p"
+		sed -n "s/^\([^ ]*\) failed/the state of guest $domain $NOT_REACHED \1:/p"
 	said=$(state_record) || echo "the cluster has not recorded the state of guest $domain:" \
 		"${said:-a member has not saved the attributes}"
 }
@@ -166,7 +167,7 @@ state_release() {
 			>>"$state.behind"
 	state_problems_print >&2
 	# A node that has only missed the state learns that from the attribute.
-	grep -v ' has not reached [^ ]*:' "$state.behind" >"$state.unpublished"
+	grep -v " $NOT_REACHED [^ ]*:" "$state.behind" >"$state.unpublished"
 	unmark halting behind
 }
 

@@ -223,17 +223,17 @@ steps_begin() {
 }
 
 copy_fetch() {
-	local begin=$SECONDS
+	local begin=$SECONDS failed="has failed, and will be repeated"
 
 	say "copying the database from $primary"
 	job_report copying "waits for a checkpoint on $primary" progress=0
-	grep -qs 'has failed' "$run/trouble" || : >"$run/trouble"
+	grep -qsF "$failed" "$run/trouble" || : >"$run/trouble"
 	if ! copy_version=$source_version progress_follow copying client pg_basebackup -Pw -c fast \
 		-d "$source" -S "$slot" -D "$pgdata/$STAGE" --waldir="$pgdata/pg_wal/$STAGE" \
 		--no-manifest "${mappings[@]}"; then
 		copy_discard "${!needs[@]}"
 		progress_error=${progress_error:-$progress_said}
-		job_fail "to try again" "the copy from $primary to $me has failed, and will be repeated: \
+		job_fail "to try again" "the copy from $primary to $me $failed: \
 ${progress_error:0:300}" $((RETRY_S + (SECONDS - begin) / 4))
 	fi
 }
