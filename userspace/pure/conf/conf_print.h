@@ -15,6 +15,13 @@ int conf_print_package(const struct conf *conf, const struct conf_package *packa
 		       char *buf, size_t size);
 int conf_print_tapes(const struct conf *conf, char *buf, size_t size);
 
+/*
+ * As conf_print_package(), but without lines for the defaults that cmclconfig has no record of.
+ * STORED: the results of drills have a digest of this text, so it must not change.
+ */
+int conf_print_records(const struct conf *conf, const struct conf_package *package, char *buf,
+		       size_t size);
+
 /* As conf_print_cluster() and conf_print_package(), but only with what everybody may see. */
 int conf_print_cluster_hidden(const struct conf *conf, char *buf, size_t size);
 int conf_print_package_hidden(const struct conf *conf, const struct conf_package *package,

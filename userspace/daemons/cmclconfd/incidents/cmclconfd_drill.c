@@ -16,7 +16,7 @@ static size_t definition_print(const struct conf *conf, const struct conf_packag
 			       char *text)
 {
 	const size_t names_max = CONF_NODES_MAX * (CONF_NAME_MAX + 2);
-	int used = package ? conf_print_package(conf, package, text, TEXT_MAX / 2 - names_max) : 0;
+	int used = package ? conf_print_records(conf, package, text, TEXT_MAX / 2 - names_max) : 0;
 
 	if (used <= 0)
 		return 0;

@@ -79,6 +79,15 @@ int conf_print_package(const struct conf *conf, const struct conf_package *packa
 	return printer.out.cut ? -ENOSPC : (int)printer.out.used;
 }
 
+int conf_print_records(const struct conf *conf, const struct conf_package *package, char *buf,
+		       size_t size)
+{
+	struct printer printer = { .out = conf_out_start(buf, size) };
+
+	conf_walk_package(conf, package, print_line, &printer);
+	return printer.out.cut ? -ENOSPC : (int)printer.out.used;
+}
+
 int conf_print_cluster_hidden(const struct conf *conf, char *buf, size_t size)
 {
 	struct printer printer = { .out = conf_out_start(buf, size), .redacted = true };
