@@ -205,6 +205,20 @@ $(B)/test/cmcld-udp: $(TOP)/selftests/conf/udp_module.c $(LIBS) \
 	$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -MT $@ -o $@ $< $(filter %.o,$^) \
 		-Wl,--start-group $(LIBS) -Wl,--end-group $(EXT_LIBS)
 
+# For selftests/stored: it calls the readers of these programs.
+STORED_PROGRAMS := cmclconfd cmcld cmexecd cmlvmd cmservice cmsrvassistd cmtaped qs
+$(B)/obj/stored/%.o: $(TOP)/selftests/stored/%.c $(B)/settings | $(GEN_H)
+	@mkdir -p $(@D)
+	$(CC) $(ALL_CFLAGS) $(foreach p,$(STORED_PROGRAMS),$(call daemon_inc,$(p))) -MT $@ -c $< -o $@
+
+$(B)/test/stored-print: $(patsubst $(TOP)/selftests/%.c,$(B)/obj/%.o,$(wildcard $(TOP)/selftests/stored/*.c)) \
+		$(patsubst %.c,$(B)/obj/%.o,$(call daemon_files,cmservice,cmservice_bus.c)) \
+		$(STORED_PROGRAMS:%=$(B)/lib/program-%.a) $(LIBS)
+	@mkdir -p $(@D)
+	$(CC) $(ALL_LDFLAGS) -Wl,--wrap=assistd_service_adopt,--wrap=assistd_barrier_review -o $@ \
+		$(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(EXT_LIBS) \
+		$(foreach p,$(STORED_PROGRAMS),$(EXT_LIBS_$(p)))
+
 $(B)/obj/sim/%.o: $(TOP)/selftests/sim/%.c $(B)/settings
 	@mkdir -p $(@D)
 	$(CC) $(ALL_CFLAGS) -I$(TOP)/selftests/sim -MT $@ -c $< -o $@

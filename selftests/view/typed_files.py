@@ -101,7 +101,7 @@ def continued():
 def stored():
     """a cmclconfig of release c6d6d4b with such texts loads, whole, and hides no package"""
     with place() as (top, run):
-        shutil.copy(f"{HERE}/cmclconfig.c6d6d4b", top / "cmclconfig")
+        shutil.copy(f"{HERE}/../stored/0.2/texts/etc/tocsin/cmclconfig", top)
         status = json.loads(run("cmviewcl", "-s", "config", "-f", "json"))
         assert [one["description"] for one in status["packages"]] == ["B\ufffdro"], status
         assert "USER_NAME ann,bob,ANY_USER" in lines(run("cmgetconf"))
