@@ -121,7 +121,7 @@ static int package_restore(const struct cmd_conf *run, const struct conf_package
 		run->old ? conf_package_by_name(run->old, package->name) : NULL;
 	int code = CMD_PGCONF_UNAVAILABLE;
 
-	/* Release 0.5 has saved no settings. */
+	/* STORED: releases up to 0.5 have saved no settings. */
 	if (!cmd_pgconf_manages(run->conf, package) || access(path, F_OK))
 		return CMD_OK;
 	/* The history records the generation, so use the configuration that is installed. */

@@ -14,7 +14,7 @@
 
 #define SAVED_TAPES	"tapes.ascii"
 #define SAVED_PACKAGES	"packages"
-/* Releases before 0.7 wrote no such file, and had other defaults. */
+/* STORED: releases before 0.7 wrote no such file, and had other defaults. */
 #define SAVED_FORMAT	"format"
 #define FORMAT		"2\n"
 #define TAR_NS		(300 * BASE_NS_PER_S)

@@ -140,7 +140,7 @@ static int take(void *arg, int fd, const char *data, size_t size)
 	return fwrite(data, 1, size, arg) < size ? -ENOMEM : 0;
 }
 
-/* Copies the output of a command. The journals of releases up to 0.6 have quotations in events. */
+/* Copies the output of a command. STORED: up to 0.6 the journal's events have quotations. */
 static void events_redact(FILE *out, char *text)
 {
 	char shown[EVENT_TEXT_MAX], *line;

@@ -67,6 +67,7 @@ static void read_claims(struct taped_table *table)
 		if (!slot)
 			continue;
 		base_str_print(slot->entry.what_for, TAPED_FOR_MAX, "%s", what_for);
+		/* STORED: the claims of 0.2 lack it. */
 		if (guarded > 0 && guarded <= TAPED_GUARD_FAULT)
 			slot->entry.guarded = (enum taped_guarded)guarded;
 		else

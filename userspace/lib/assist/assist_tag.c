@@ -21,7 +21,7 @@ const char *assist_cgroup_root(void)
 	       "/sys/fs/cgroup";
 }
 
-/* Return: the value of @entry of an environment if it is the tag, or that of release 0.6. */
+/* Return: the value of @entry of an environment if it is the tag, or that of 0.6 (STORED). */
 static const char *tag_value(const char *entry)
 {
 	static const char *const keys[] = { ASSIST_TAG_VARIABLE "=", "XDG_SESSION_DESKTOP=" };

@@ -40,7 +40,7 @@ struct base_record {
  * @path: must outlive @record
  * @max: largest record, bytes; the same at each opening, at most BASE_RECORD_MAX
  * @out: an allocated copy, one NUL beyond the end; the caller frees it
- * A file of at most @max bytes is of the former kind, the record and nothing else:
+ * STORED: a file of at most @max bytes is of the former kind, the record and nothing else:
  * it is returned as it is, and the first write replaces it, all or nothing.
  * Return: size; -ENOENT; -EBADMSG: no slot is good; -errno. After an error @record
  * may be written, too: that makes a new file.

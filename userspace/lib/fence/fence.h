@@ -76,7 +76,10 @@ struct fence_call {
 void fence_call_all(const char *socket, const struct conf *conf, enum fence_action action,
 		    u64 timeout_ns, struct fence_call *calls, size_t count);
 
-/* What a drill has found holds for these parameters below this node: swapped lines are others. */
+/*
+ * What a drill has found holds for these parameters below this node: swapped lines are others.
+ * STORED: it is the name of a file, so a later release must keep it.
+ */
 u64 fence_measured_digest(const struct conf *conf, const struct conf_fence_device *device);
 /* Return: 0 or -errno. */
 int fence_measured_save(const char *directory, u64 digest, u32 stop_ms);

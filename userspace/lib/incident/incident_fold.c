@@ -174,7 +174,7 @@ static void view_read(struct fold *fold, const json_t *view)
 	bool formed = !continued && base_json_flag(view, "empty");
 	bool gap = !(follows && continued) && incident_int(fold->view, "epoch") &&
 		   incident_int(view, "epoch") != incident_int(fold->view, "epoch") + 1;
-	/* Earlier releases do not say whether a node has joined, or the cluster has formed. */
+	/* STORED: old events do not say whether a node has joined, or the cluster has formed. */
 	bool unsure = gap || (!continued && !json_object_get(view, "empty"));
 	s64 wall_us = incident_int(view, "time_us");
 

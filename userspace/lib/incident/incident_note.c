@@ -313,7 +313,7 @@ void incident_import(json_t *record, const json_t *events)
 	json_array_foreach(events, at, event) {
 		json_auto_t *copy = json_copy(event);
 
-		/* The first release tells the state, but not why. */
+		/* STORED: the events of 0.1 tell the state, but not why. */
 		if (!reasons && fact_is(event, "package-state"))
 			json_object_set_new(copy, "what", utf8_string("package-why"));
 		if (!base_json_is(event, "program", "cmsrvassistd"))

@@ -5,7 +5,7 @@
 
 #include <base/base_json.h>
 
-/* Cuts the values off the "changes" of an @origin that an earlier release has written. */
+/* Cuts the values off the "changes" of an @origin. STORED: releases up to 0.6 have kept them. */
 void history_redact(json_t *origin);
 
 #endif

@@ -81,7 +81,7 @@ void story_todo(struct story_case *c, const char *command, const char *format, .
 	json_array_append_new(list, utf8_pack("{s:s,s:s?}", "text", text, "command", command));
 }
 
-/* Before an upgrade only the journals know. */
+/* STORED: only the journals know what happened under releases up to 0.3. */
 static json_t *case_of_journals(const struct story_question *question)
 {
 	const struct incident_query query = {.package = question->package,

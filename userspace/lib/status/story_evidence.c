@@ -34,7 +34,7 @@ static bool is_ours(const struct story_case *c, const struct story_event *event)
 	return !*package || !c->package || !strcmp(package, c->package);
 }
 
-/* Earlier releases do not mark the exclusion of an incarnation whose node is a member again. */
+/* STORED: old events do not mark the exclusion of an incarnation whose node is a member again. */
 static bool is_back(const struct story_case *c, const struct story_event *event)
 {
 	const struct story_event *view = !story_is(event, "excluded") ? NULL :

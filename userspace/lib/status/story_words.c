@@ -164,7 +164,7 @@ bool story_words(const struct story_event *event, char *text, size_t size)
 	const char *package = story_field(event, "package");
 	char span[24];
 
-	/* Earlier releases do not say "back", but no node logs its own exclusion unless it is. */
+	/* STORED: old events lack "back", but no node logs its own exclusion unless it is. */
 	if (story_is(event, "excluded") &&
 	    (story_has(event, "back", "1") || story_has(event, "peer", event->node)))
 		return false;

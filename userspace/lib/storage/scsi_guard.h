@@ -34,6 +34,7 @@ struct scsi_guard {
 /**
  * scsi_guard_key - a node's key: never 0, the same for the node's whole life
  * The lower 16 bits are the node's number, the others stand for the cluster.
+ * STORED: disks have these keys, so a later release must keep them.
  */
 u64 scsi_guard_key(u64 cluster_id, u16 node_id);
 

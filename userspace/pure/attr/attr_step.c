@@ -21,8 +21,8 @@ void attr_init(struct attr *attr, u16 self, u64 incarnation, u64 cluster)
 }
 
 /*
- * Guests record their newest state in attributes.  Those of release 0.5 did not, so a node that has
- * never saved the table waits for nobody.
+ * Guests record their newest state in attributes.  STORED: those of release 0.5 did not, so a node
+ * that has never saved the table waits for nobody.
  */
 static bool is_needed_by(const struct attr *attr, const struct conf *conf,
 			 const struct conf_package *package)

@@ -46,7 +46,7 @@ struct conf_outline conf_outline_make(const struct conf *conf, const struct conf
 bool conf_outline_same(struct conf_outline a, struct conf_outline b);
 /* Names a definition in requests. It is never 0. */
 u32 conf_outline_digest(struct conf_outline outline);
-/* The same for all nodes, and without an outline. It is saved, so a later release must keep it. */
+/* The same for all nodes, and without an outline. STORED: a later release must keep it. */
 u32 conf_outline_definition(const struct conf *conf, const struct conf_package *package);
 
 /* The functions below take any bytes. */

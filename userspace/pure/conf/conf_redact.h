@@ -24,7 +24,7 @@ struct conf_keyword;
  */
 size_t conf_redact_value(const struct conf_keyword *keyword, const char *text, size_t length);
 
-/* The same for a line of the history. Releases up to 0.6 have stored values there. */
+/* The same for a line of the history. STORED: releases up to 0.6 have stored values there. */
 size_t conf_redact_change(const char *line);
 
 #endif

@@ -287,7 +287,7 @@ static void changes_log(unsigned long long generation, const json_t *told)
 int clconfd_history_install(struct clconfd *daemon, const void *data, size_t size,
 			    const json_t *origin)
 {
-	/* An earlier release may have installed the former one. */
+	/* STORED: a release without a history may have installed the former one. */
 	u64 former = note_installed(daemon, NULL), generation;
 	int err = base_file_write(clconfd_etc(daemon, "cmclconfig"), data, size, 0600);
 

@@ -86,7 +86,7 @@ static bool names(const struct pkg_saved *saved, u16 count, const char *name)
 	return false;
 }
 
-/* A file "detached" without a stamp may be the newer one, so none of its packages is dropped. */
+/* STORED: the unstamped "detached" of 0.2 may be newer, so none of its packages is dropped. */
 static bool covers_unstamped(const struct pkg_saved *given, u16 count)
 {
 	char name[CONF_NAME_MAX + 1], *bytes;

@@ -43,7 +43,7 @@ s64 clconfd_record_now_us(void)
 
 /* ---- reading ---- */
 
-/* After an upgrade the journal has the events from before the first one in @spool. */
+/* STORED: after an upgrade the journal has the events from before the first one in @spool. */
 static void journal_note(const struct clconfd *daemon, json_t *record, const char *spool)
 {
 	json_auto_t *args = json_object(), *answer = NULL;

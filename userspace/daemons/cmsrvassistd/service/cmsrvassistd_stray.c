@@ -117,7 +117,7 @@ void assistd_stray_recall(const struct assistd_process *process)
 	recall(path, process->pid, 0);
 }
 
-/* ---- the login sessions of runs that release 0.6 has started ---- */
+/* ---- STORED: the login sessions of runs that releases up to 0.6 have started ---- */
 
 /* logind has the tag, or else a note "INODE TAG" of this daemon. The caller frees the result. */
 static char *session_tag(const struct assistd *assistd, const char *name, const char *scope)

@@ -358,7 +358,7 @@ static bool left_remove(const char *path)
 	base_str_print(other, sizeof(other), UNIT_GUARD_DIR "/%s", unit);
 	if (!access(other, F_OK) || base_file_read(path, UNIT_TEXT_MAX, &text) < 0)
 		return false;
-	/* Earlier releases have no permits. */
+	/* STORED: the drop-ins of 0.2 have no permits. */
 	asserts = strstr(text, UNIT_PERMIT);
 	free(text);
 	base_str_print(other, sizeof(other), UNIT_RUN_DIR "/%.*s/" UNIT_PERMIT, length, unit);

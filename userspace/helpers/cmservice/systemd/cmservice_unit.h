@@ -14,7 +14,7 @@
 #define UNIT_STOP_ASKED	"stop-asked"
 /* There: a failed ExecStop has left something, so the next halt runs it again. */
 #define UNIT_STOP_AGAIN	"stop-again"
-/* There: the unit outlasts its processes, but its work is a daemon. The name is release 0.6's. */
+/* There: the unit outlasts its processes, but its work is a daemon. STORED: the name is 0.6's. */
 #define UNIT_HAS_DAEMON	"daemon-ended"
 /* With the name of a package's unit: the start of that unit has found this one down. */
 #define UNIT_PULLED_BY	"pulled-by-"

@@ -38,14 +38,14 @@ late_edit_forward() {
 written_print() { stat -c %Y "$@" 2>/dev/null | sort -n | tail -n 1; }
 
 # UUID TIME. Were that domain's variables or TPM written after the stored bundle was made? That is
-# the only trace of a run under release 0.5.
+# the only trace of a run under release 0.5 (STORED).
 has_run_since() {
 	[ "$editors" = all ] && stored_unpack >/dev/null &&
 		[ "$1" = "$(uuid_print "$work/stored/domain.xml")" ] &&
 		[ "${2:-0}" -gt "$(written_print "$work/stored")" ]
 }
 
-# If the guest has run here last, before the upgrade, libvirt's files continue the stored state.
+# STORED: if the guest has run here last, under 0.5, libvirt's files continue the stored state.
 earlier_run_adopt() {
 	[ ! -e "$store/installed" ] && ! has incoming || return
 	files_locate "$definition_file"

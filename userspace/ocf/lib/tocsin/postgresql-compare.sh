@@ -8,7 +8,7 @@
 
 load point settings
 
-# Sets verdict.  Earlier releases have recorded only the system identifier.
+# Sets verdict.  STORED: release 0.3 has recorded only the system identifier.
 record_check() {
 	verdict=-
 	if is_point "${attributes[tocsin-record]:-}"; then

@@ -9,8 +9,8 @@
  * file.  Numbers a reader does not find keep their default: that is how format
  * n - 1 is read; a record it does not know makes it refuse.
  *
- * Releases up to 0.6 have stored a long text in letters (CONF_LETTERS) as several records, the
- * last part first.
+ * STORED: releases up to 0.6 have written a long text in letters (CONF_LETTERS) as several
+ * records, the last part first.
  */
 #include <bytes/bytes_sum.h>
 

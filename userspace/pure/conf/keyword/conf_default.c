@@ -224,9 +224,9 @@ static void subnets_monitor(struct conf_cursor *cursor, const struct conf_packag
 }
 
 /*
- * Has an earlier release printed this file for cmgetconf --save? It then lacks just what had no
- * record. People add files of their own to that directory, but without the lines that it prints in
- * every file.
+ * STORED: has an earlier release printed this file for cmgetconf --save? It then lacks just what
+ * had no record. People add files of their own to that directory, but without the lines that it
+ * prints in every file.
  */
 static bool is_saved_earlier(const struct conf_subject *subject, const struct conf_place *given)
 {

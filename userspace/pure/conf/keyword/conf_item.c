@@ -104,7 +104,7 @@ enum conf_item_role conf_item_role(const struct conf_item *item)
 
 	if (item->service)
 		return CONF_ITEM_OF_SERVICE;
-	/* It has no effect, but the runs that release 0.6 has started have it. */
+	/* STORED: it has no effect, but the runs that release 0.6 has started have it. */
 	if (keyword->tag == CONF_TAG_SECRET)
 		return CONF_ITEM_OF_PACKAGE;
 	if (keyword->tag == CONF_TAG_RESOURCE || keyword->scope == CONF_SCOPE_RESOURCE ||

@@ -2,8 +2,8 @@
 /*
  * Inside pure/conf: ALERT_MAIL_ID of the cluster file, and email_id.
  *
- * Releases up to 0.6 have stored email_id as a pev_ record with a reserved name, and with any
- * text as addresses.
+ * STORED: releases up to 0.6 have written email_id as a pev_ record with a reserved name, and
+ * with any text as addresses.
  */
 #ifndef TOCSIN_CONF_MAIL_H
 #define TOCSIN_CONF_MAIL_H

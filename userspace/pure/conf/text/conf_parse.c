@@ -359,7 +359,7 @@ static bool run(struct conf_parser *parser, const char *text, size_t length, u16
 	return true;
 }
 
-/* An interval that is left out, or too long as in files of older releases, follows
+/* An interval that is left out, or too long as in files of older releases (STORED), follows
  * from MEMBER_TIMEOUT. */
 static void choose_interval(struct conf_parser *parser, struct conf_cluster *cluster)
 {

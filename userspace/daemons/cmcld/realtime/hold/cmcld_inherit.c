@@ -61,7 +61,7 @@ static size_t list_size(size_t count)
 /* ---- requesting ---- */
 
 /*
- * An earlier release has detached the packages and left no file.  If the cluster has run on,
+ * STORED: release 0.2 has detached the packages and left no file.  If the cluster has run on,
  * its records still tell what this node held.
  */
 static void records_search(struct cmcld *cmcld)
