@@ -30,7 +30,8 @@ def package(name, where="n1", nodes=("n1", "n2", "n3"), **more):
     out = {"name": name, "description": "", "type": "failover", "status": status,
            "state": "running" if where else "halted", "failover_policy": "configured_node",
            "failback_policy": "manual", "auto_run": True, "node": where,
-           "cause": "cluster_start", "reason": "cluster started", "why": "cluster started", "run": 1,
+           "cause": "cluster_start", "reason": "cluster started", "why": "cluster started",
+           "run": 1,
            "last_halt_failed": None, "storage": [], "addresses": [
                {"subnet": "192.0.2.0", "address": "192.0.2.200", "status": status}],
            "services": [{"name": name[:20] + "-srv", "status": status, "max_restarts": 3,
