@@ -53,7 +53,7 @@ CODE_CFLAGS := $(BASE_CFLAGS) $(CFLAGS_$(FLAVOUR)) $(CPPFLAGS) $(CFLAGS) $(DEFS)
 ALL_CFLAGS  := $(CODE_CFLAGS) $(if $(filter 1,$(WERROR)),-Werror)
 # --as-needed gives each program only the libraries that it calls.
 ALL_LDFLAGS := $(LDFLAGS_$(FLAVOUR)) -Wl,--as-needed $(CFLAGS) $(LDFLAGS)
-EXT_LIBS := $(call libraries,--libs,$(MODULES) mount) -lunistring -lpthread -lm $(LDLIBS)
+EXT_LIBS := $(call libraries,--libs,$(MODULES)) -lunistring -lpthread -lm $(LDLIBS)
 # Of one daemon, and of its unit tests.
 EXT_LIBS_cmsnmpd := -lnetsnmpagent -lnetsnmp
 

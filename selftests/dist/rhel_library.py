@@ -16,7 +16,7 @@ from lab.tap import Skip
 PACKAGES = ("gcc_impl_linux-64=11", "sysroot_linux-64=2.34", "python=3.9", "docutils")
 OBJECTS = TOP / "build/packaged/rhel"
 # Of /usr/include, everything but the C library and the kernel.  libxml2 includes ICU's unicode/.
-HEADERS = ("gnutls", "jansson.h", "jansson_config.h", "libkdumpfile", "libmnl", "libmount",
+HEADERS = ("gnutls", "jansson.h", "jansson_config.h", "libkdumpfile", "libmnl",
            "libxml2/libxml", "microhttpd.h", "net-snmp", "openssl", "protobuf-c", "systemd",
            "unicode", "unistr.h", "unistring", "unitypes.h", "urcu", "urcu.h")
 # The flags of its rpm that change what the compiler accepts; -O1 is enough for them.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // rooms: lib/storage/mounts*.c lib/storage/latency.c lib/base/base*.c
-// libs: -lsystemd -lgnutls -ljansson -lmount
-/* Any text as options of mount, as statistics, and as a list of NFS volumes or TCP connections. */
+// libs: -lsystemd -lgnutls -ljansson
+/* Any text as a list of mounts, of NFS volumes and of TCP connections. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -31,11 +31,21 @@ static void as_tables(char *text, size_t size)
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 {
 	char *text = malloc(size + 1);
+	struct mounts mounts;
 
 	memcpy(text, data, size);
 	text[size] = 0;
 	as_tables(text, size);
-	mounts_bind_kind(text);
-	free(text);
+	if (mounts_parse(&mounts, text))
+		return 0;
+	for (u32 i = 0; i < mounts.count; i++)
+		if (!mounts_at(&mounts, mounts.entry[i].point))
+			abort();
+	for (u32 i = 0; i < mounts.count; i++) {
+		mounts_is_bind_of(&mounts, &mounts.entry[i], mounts.entry[i].source);
+		mounts_bind_kind(mounts.entry[i].super_options);
+	}
+	mounts_of_path(&mounts, "/a/b");
+	mounts_free(&mounts);
 	return 0;
 }

@@ -28,7 +28,7 @@ BuildRequires:	/usr/bin/protoc-gen-c
 BuildRequires:	libunistring-devel net-snmp-devel
 BuildRequires:	pkgconfig(gnutls) pkgconfig(jansson) pkgconfig(libkdumpfile)
 BuildRequires:	pkgconfig(libmicrohttpd) pkgconfig(libmnl) pkgconfig(libprotobuf-c)
-BuildRequires:	pkgconfig(libsystemd) pkgconfig(liburcu) pkgconfig(libxml-2.0) pkgconfig(mount)
+BuildRequires:	pkgconfig(libsystemd) pkgconfig(liburcu) pkgconfig(libxml-2.0)
 Requires:	tocsin-dkms = %{version}-%{release}
 Requires:	tocsin-qs = %{version}-%{release}
 Requires:	kmod systemd tar (procps-ng or procps)

@@ -18,24 +18,11 @@ static const char list[] =
 	"31 30 0:41 / /data/a\\040b rw master:3 shared:9 - nfs4 server:/export/ rw\n"
 	"32 27 0:42 / /data rw - btrfs /dev/mapper/vg01-pool rw\n";
 
-static int table_read(struct mounts *mounts, const char *text)
-{
-	FILE *file = tmpfile();
-	char path[32];
-	int err;
-
-	assert_true(file && fprintf(file, "%s\n", text) > 0 && !fflush(file));
-	base_str_print(path, sizeof(path), "/proc/self/fd/%d", fileno(file));
-	err = mounts_read(mounts, path);
-	fclose(file);
-	return err;
-}
-
 static void places(void **state)
 {
 	struct mounts mounts;
 
-	assert_int_equal(table_read(&mounts, list), 0);
+	assert_int_equal(mounts_parse(&mounts, strdup(list)), 0);
 	assert_int_equal(mounts.count, 4);
 	/* The one on top counts. */
 	assert_int_equal(mounts_at(&mounts, "/data")->id, 32);
@@ -53,7 +40,7 @@ static void owners(void **state)
 {
 	struct mounts mounts;
 
-	assert_int_equal(table_read(&mounts, list), 0);
+	assert_int_equal(mounts_parse(&mounts, strdup(list)), 0);
 	assert_true(mounts_is_of(&mounts.entry[3], "/dev/mapper/vg01-pool", "btrfs"));
 	assert_false(mounts_is_of(&mounts.entry[3], "/dev/vg02/other", "btrfs"));
 	assert_true(mounts_is_of(&mounts.entry[2], "server:/export", "nfs"));
@@ -73,7 +60,7 @@ static void binds(void **state)
 		"33 27 253:0 /opt/motd//deleted /etc/motd rw - ext4 /dev/root rw\n";
 	struct mounts mounts;
 
-	assert_int_equal(table_read(&mounts, bound), 0);
+	assert_int_equal(mounts_parse(&mounts, strdup(bound)), 0);
 	assert_true(mounts_is_bind_of(&mounts, &mounts.entry[2], "/data/a b/"));
 	assert_false(mounts_is_bind_of(&mounts, &mounts.entry[2], "/data/a"));
 	assert_false(mounts_is_bind_of(&mounts, &mounts.entry[2], "/@data/a b"));
@@ -94,15 +81,13 @@ static void odd_names(void **state)
 	static const char odd[] =
 		"27 1 0:40 / /a rw - tmpfs  ro,size=1k\n"
 		"28 1 0:41 / /b\\012\\134 rw - tmpfs none rw\n"
-		"29 1 0:42 / /c rw - fuse.x LABEL=\" rw\n"
 		"30 1 0:43 / /d\\040-\\040 rw - tmpfs - rw\n";
 	struct mounts mounts;
 
-	assert_int_equal(table_read(&mounts, odd), 0);
+	assert_int_equal(mounts_parse(&mounts, strdup(odd)), 0);
 	assert_string_equal(mounts_at(&mounts, "/a")->source, "");
 	assert_string_equal(mounts_at(&mounts, "/a")->super_options, "ro,size=1k");
 	assert_string_equal(mounts_at(&mounts, "/b\n\\")->source, "none");
-	assert_string_equal(mounts_at(&mounts, "/c")->source, "LABEL=\"");
 	assert_string_equal(mounts_at(&mounts, "/d - ")->source, "-");
 	mounts_free(&mounts);
 }
@@ -116,7 +101,7 @@ static void damaged(void **state)
 	struct mounts mounts;
 
 	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++)
-		assert_int_equal(table_read(&mounts, bad[i]), -EPROTO);
+		assert_int_equal(mounts_parse(&mounts, strdup(bad[i])), -EPROTO);
 	assert_int_equal(mounts_read(&mounts, "/proc/self/mountinfo"), 0);
 	assert_non_null(mounts_of_path(&mounts, "/proc/self"));
 	mounts_free(&mounts);

@@ -1,73 +1,101 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "mounts.h"
 
-#include <libmount/libmount.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 
-void mounts_unescape(char *word)
+/* White space and backslashes stand there as \ooo. */
+void mounts_unescape(char *text)
 {
-	char *plain = mnt_unmangle(word);
+	char *out = text;
 
-	if (plain)
-		base_str_copy(word, strlen(word) + 1, plain);
-	free(plain);
+	for (const char *at = text; *at; at++) {
+		if (at[0] == '\\' && at[1] >= '0' && at[1] <= '3' && at[2] >= '0' &&
+		    at[2] <= '7' && at[3] >= '0' && at[3] <= '7') {
+			*out++ = (char)((at[1] - '0') << 6 | (at[2] - '0') << 3 | (at[3] - '0'));
+			at += 3;
+		} else {
+			*out++ = *at;
+		}
+	}
+	*out = 0;
 }
 
-/* libmount would skip the line, and its file system would seem to be unmounted. */
-static int line_refuse(struct libmnt_table *table, const char *path, int line)
+/* id parent major:minor root point options [optional ...] - type source options */
+static bool parse_line(char *line, struct mount_entry *entry)
 {
-	return -EPROTO;
+	char *root, *point, *source, *word;
+	int end = 0;
+
+	if (sscanf(line, "%u %u %u:%u %n", &entry->id, &entry->parent, &entry->major,
+		   &entry->minor, &end) != 4)
+		return false;
+	line += end;
+	entry->root = root = strsep(&line, " ");
+	entry->point = point = strsep(&line, " ");
+	entry->options = strsep(&line, " ");
+	while ((word = strsep(&line, " ")) && strcmp(word, "-"))
+		entry->shared |= !strncmp(word, "shared:", strlen("shared:"));
+	entry->type = strsep(&line, " ");
+	entry->source = source = strsep(&line, " ");	/* it may be empty */
+	entry->super_options = strsep(&line, " ") ?: "";
+	if (!source)
+		return false;
+	mounts_unescape(root);
+	mounts_unescape(point);
+	mounts_unescape(source);
+	return true;
 }
 
-static struct mount_entry entry_of(struct libmnt_fs *fs)
+int mounts_parse(struct mounts *mounts, char *text)
 {
-	return (struct mount_entry){
-		.id = (unsigned int)mnt_fs_get_id(fs),
-		.parent = (unsigned int)mnt_fs_get_parent_id(fs),
-		.major = major(mnt_fs_get_devno(fs)),
-		.minor = minor(mnt_fs_get_devno(fs)),
-		.root = mnt_fs_get_root(fs),
-		.point = mnt_fs_get_target(fs),
-		.type = mnt_fs_get_fstype(fs),
-		.source = mnt_fs_get_source(fs),
-		.options = mnt_fs_get_vfs_options(fs),
-		.super_options = mnt_fs_get_fs_options(fs),
-		.shared = strstr(mnt_fs_get_optional_fields(fs) ?: "", "shared:"),
-	};
-}
+	char *save = NULL, *line;
+	u32 lines = 1;
 
-static int entries_list(struct mounts *mounts)
-{
-	struct libmnt_iter *iter = mnt_new_iter(MNT_ITER_FORWARD);
-	struct libmnt_fs *fs;
-
-	mounts->entry = calloc((size_t)mnt_table_get_nents(mounts->table), sizeof(*mounts->entry));
-	while (iter && mounts->entry && !mnt_table_next_fs(mounts->table, iter, &fs))
-		mounts->entry[mounts->count++] = entry_of(fs);
-	mnt_free_iter(iter);
-	return mounts->count ? 0 : -EIO;
+	for (const char *at = text; (at = strchr(at, '\n')); at++)
+		lines++;
+	*mounts = (struct mounts){ .text = text, .entry = calloc(lines, sizeof(*mounts->entry)) };
+	if (!mounts->entry) {
+		mounts_free(mounts);
+		return -ENOMEM;
+	}
+	for (line = strtok_r(text, "\n", &save); line; line = strtok_r(NULL, "\n", &save)) {
+		if (parse_line(line, &mounts->entry[mounts->count])) {
+			mounts->count++;
+			continue;
+		}
+		mounts_free(mounts);
+		return -EPROTO;
+	}
+	return 0;
 }
 
 int mounts_read(struct mounts *mounts, const char *path)
 {
+	FILE *file = fopen(path, "re");
+	char *text = NULL;
+	size_t size = 0;
 	int err;
 
-	*mounts = (struct mounts){ .table = mnt_new_table() };
-	if (!mounts->table)
-		return -ENOMEM;
-	mnt_table_set_parser_errcb(mounts->table, line_refuse);
-	err = mnt_table_parse_file(mounts->table, path) ?: entries_list(mounts);
-	if (err)
-		mounts_free(mounts);
+	*mounts = (struct mounts){ 0 };
+	if (!file)
+		return -errno;
+	/* Its size is not known before it is read. */
+	errno = 0;
+	err = getdelim(&text, &size, 0, file) < 0 ? -(errno ? errno : EIO) : 0;
+	fclose(file);
+	if (!err)
+		return mounts_parse(mounts, text);
+	free(text);
 	return err;
 }
 
 void mounts_free(struct mounts *mounts)
 {
-	mnt_unref_table(mounts->table);
+	free(mounts->text);
 	free(mounts->entry);
 	*mounts = (struct mounts){ 0 };
 }

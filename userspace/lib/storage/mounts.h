@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * mounts: what is mounted where, as the kernel says (mountinfo).  No file system is
- * touched: one whose server or disk is dead delays nobody. So libmount only parses; its
- * searches and comparisons may resolve paths.
+ * touched: one whose server or disk is dead delays nobody.
  */
 #ifndef TOCSIN_MOUNTS_H
 #define TOCSIN_MOUNTS_H
@@ -34,16 +33,18 @@ struct mount_entry {
 
 /* In the order in which they were mounted, as far as one is on top of the other. */
 struct mounts {
-	struct libmnt_table *table;
+	char *text;
 	u32 count;
 	struct mount_entry *entry;
 };
 
 /* @path: "/proc/self/mountinfo", or another process's. Return: 0 or -errno. */
 int mounts_read(struct mounts *mounts, const char *path);
+/* The same from text, which is taken over, also after an error. */
+int mounts_parse(struct mounts *mounts, char *text);
 void mounts_free(struct mounts *mounts);
 /* Undo the \ooo by which tables in /proc write white space in a path. */
-void mounts_unescape(char *word);
+void mounts_unescape(char *text);
 
 /* The mount that is seen at exactly this directory; NULL: none. */
 const struct mount_entry *mounts_at(const struct mounts *mounts, const char *directory);

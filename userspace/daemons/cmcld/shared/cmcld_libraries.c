@@ -13,8 +13,6 @@ static const char *const unused[] = {
 	"/libp11-kit.so", "/libidn2.so",
 	/* libsystemd needs them for journal files, not for sd_event and sd_notify. */
 	"/libgcrypt.so", "/libgpg-error.so", "/liblzma.so", "/libzstd.so", "/liblz4.so",
-	/* libmount needs them to mount, not to read the mount table. */
-	"/libselinux.so", "/libpcre2-8.so",
 };
 
 static bool is_unused(const char *path)
