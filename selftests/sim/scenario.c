@@ -49,8 +49,6 @@ static void power_params(const struct scenario *scenario, struct sim_params *par
 		.fencing = scenario->arbiter & SCENARIO_REQUIRED ? MEMBER_FENCING_REQUIRED :
 								   MEMBER_FENCING_TRIED,
 	};
-	if (scenario->arbiter & SCENARIO_MIXED)
-		params->power.earlier = 1u << params->seed % params->nodes;
 	params->packages = 1;
 	params->real_packages = params->nodes > 2 && params->seed % 3 == 1;
 	params->holds = params->real_packages;
@@ -86,8 +84,6 @@ void scenario_params(const struct scenario *scenario, struct sim_params *params,
 		sim_params_stretch(params, 10);
 	if (scenario->arbiter & SCENARIO_POWER)
 		power_params(scenario, params);
-	else if (scenario->arbiter & SCENARIO_MIXED)
-		params->unforgiving = sim_rng_range(&rng, 1, (1u << nodes) - 2);
 }
 
 struct story *story(struct sim_world *world)

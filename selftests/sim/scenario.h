@@ -17,7 +17,6 @@ enum {
 	SCENARIO_LUN = 4,
 	SCENARIO_ISOLATION = 8,
 	SCENARIO_LONG = 16,	/* the timeout is 10 s instead of 1 s */
-	SCENARIO_MIXED = 32,	/* some nodes have a release without rule 29 */
 	SCENARIO_GUESTS = 64,
 	SCENARIO_POWER = 128,	/* each node has a fence device */
 	SCENARIO_REQUIRED = 256,	/* no takeover without it */

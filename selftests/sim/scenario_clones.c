@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A copy of a member sends heartbeats and asks to join (rule 18).  A cmcld of an earlier release
- * does that, and so does one that was cut off while it started.
+ * A copy of a member sends heartbeats and asks to join (rule 18).  A cmcld that was cut off while
+ * it started does that.
  */
 #include "scenario.h"
 

@@ -131,18 +131,6 @@ static void over_then(struct sim_world *world, u32 stage)
 		healthy_judge(world, ONE);
 }
 
-/* -- pause-mixed: some nodes have a release without this rule, so nobody waits -- */
-
-static void mixed_then(struct sim_world *world, u32 stage)
-{
-	if (stage == STAGE_HEAL)
-		excluded_judge(world);
-	if (stage == STAGE_FAULT)
-		silence(world, KIND_CUT, pause_ns(world), others(world));
-	else
-		over_then(world, stage);
-}
-
 /* -- pause-stalled: the node returns with half of its safety lease gone, and cmcld follows -- */
 
 static void stalled_then(struct sim_world *world, u32 stage)
@@ -223,8 +211,6 @@ const struct scenario scenario_pauses[] = {
 	  2, SCENARIO_ARBITER | SCENARIO_SMART, 10, begin, NULL, pause_then },
 	{ "pause-over", "one of three nodes returns as it is being excluded",
 	  3, 0, 20, begin, NULL, over_then },
-	{ "pause-mixed", "one of three nodes is cut off for a while, in a rolling upgrade",
-	  3, SCENARIO_MIXED, 20, begin, NULL, mixed_then },
 	{ "pause-stalled", "the heartbeats of a silent node return before its cmcld does",
 	  3, 0, 20, begin, NULL, stalled_then },
 	{ "pause-late", "a silent node returns, and another node's cmcld is slow to say so",

@@ -289,19 +289,6 @@ static void binds_then(struct sim_world *world, u32 stage)
 	}
 }
 
-/* -- beside release 0.5 nothing changes -- */
-
-static void mixed_begin(struct sim_world *world)
-{
-	story_cut(world, 0, 1, true);
-	after(world, 10, STAGE_END);
-}
-
-static void mixed_then(struct sim_world *world, u32 stage)
-{
-	story_expect(world, !world->power.requests, "no device is asked");
-}
-
 const struct scenario scenario_power[] = {
 	{ "power-split", "the node with the package switches the other off", 2, PAIR, 10,
 	  split_begin, NULL, split_then },
@@ -329,7 +316,5 @@ const struct scenario scenario_power[] = {
 	  heals_begin, NULL, heals_then },
 	{ "power-binds", "an accepted value binds the survivor", 3, PAIR, 20,
 	  binds_begin, binds_sees, binds_then },
-	{ "power-mixed", "a node of release 0.5 rules the tie by power out", 2,
-	  PAIR | SCENARIO_MIXED, 10, mixed_begin, NULL, mixed_then },
 	{ NULL },
 };

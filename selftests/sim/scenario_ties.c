@@ -108,7 +108,6 @@ static void slow_begin(struct sim_world *world)
 
 enum strand { STRAND_BUSY, STRAND_IDLE, STRAND_BOTH, STRAND_SOME, STRANDS };
 
-/* A node that is not stranded has the ballots of the release before, so that case is included. */
 static void stranded_then(struct sim_world *world, u32 stage)
 {
 	u32 all = (1u << world->params.nodes) - 1, side, stranded;
@@ -302,8 +301,6 @@ const struct scenario scenario_ties[] = {
 	  2, SMART | SCENARIO_LUN, 10, tie_begin, NULL, late_then },
 	{ "tie-long", "as tie-four, with a timeout that lets a tie forgive a pause",
 	  4, SMART | SCENARIO_LONG, 20, tie_begin, NULL, tie_then },
-	{ "tie-long-mixed", "as tie-two with that timeout, in a rolling upgrade",
-	  2, SMART | SCENARIO_LONG | SCENARIO_MIXED, 40, tie_begin, NULL, tie_then },
 	{ "tie-long-one-way", "as tie-one-way, with that timeout",
 	  2, SMART | SCENARIO_LONG, 10, one_way_begin, NULL, tie_then },
 	{ "lun-long-slow", "as lun-slow, with that timeout",

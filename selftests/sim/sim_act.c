@@ -54,17 +54,6 @@ bool sim_act_translate(const struct core_event *from, struct member_event *to)
 	return true;
 }
 
-/* An earlier release neither writes nor reads this field, and rule 29 does nothing without it. */
-static void forgives_clear(struct member_message *message)
-{
-	if (message->type == MEMBER_MESSAGE_HEARD)
-		message->heard.forgives = false;
-	else if (message->type == MEMBER_MESSAGE_PROMISE)
-		message->promise.heard.forgives = false;
-	else if (message->type == MEMBER_MESSAGE_JOIN)
-		message->join.heard.forgives = false;
-}
-
 static void act_send(struct sim_world *world, u32 node, const struct member_action *action)
 {
 	bool arbiter = action->type == MEMBER_ACTION_SEND_ARBITER;
@@ -82,9 +71,6 @@ static void act_send(struct sim_world *world, u32 node, const struct member_acti
 		core_assert(envelope);
 		envelope->kind = SIM_ENVELOPE_MEMBER;
 		envelope->message = *action->send.message;
-		if ((world->params.earlier | world->params.unforgiving) & (1u << node | 1u << to))
-			forgives_clear(&envelope->message);
-		sim_power_filter(world, node, to, &envelope->message);
 		sim_net_post(world, node, to, envelope, sizeof(*envelope));
 	}
 	sim_nemesis_step(world, node, to, action->send.message->type);

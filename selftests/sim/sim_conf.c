@@ -39,7 +39,7 @@ void sim_conf_fill(const struct sim_world *world, u32 node, struct member_config
 		.outage_ns = SIM_OUTAGE_TIMEOUTS * world->params.timeout_ns,
 		.disk_ns = 2 * params->timeout_ns,
 		.form_wait_ns = (params->patient ? 600 : 4) * params->timeout_ns,
-		.isolation_ns = sim_gates_timeout_ns(world, node),
+		.isolation_ns = world->params.isolation_ns,
 		.return_ns = SIM_RETURN_TIMEOUTS * params->timeout_ns,
 		.generation = conf->generation,
 		.checksum = conf->change + 1,

@@ -1,11 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "sim_world.h"
 
-u64 sim_gates_timeout_ns(const struct sim_world *world, u32 node)
-{
-	return world->params.earlier >> node & 1 ? 0 : world->params.isolation_ns;
-}
-
 bool sim_gates_block(const struct sim_world *world, u32 node)
 {
 	const struct sim_gates *gates = &world->node[node].kernel.gates;
@@ -101,7 +96,7 @@ void sim_gates_mode(struct sim_world *world, u32 node)
 {
 	struct sim_kernel *kernel = &world->node[node].kernel;
 	enum core_isolation_mode mode = mode_of(world, node);
-	u64 timeout_ns = sim_gates_timeout_ns(world, node);
+	u64 timeout_ns = world->params.isolation_ns;
 
 	if (!timeout_ns ||
 	    core_isolation_set(kernel->core, timeout_ns, mode, sim_node_clock(world, node)))

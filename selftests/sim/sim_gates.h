@@ -23,8 +23,6 @@ struct sim_gates {
 	u64 wake_ns;
 };
 
-/* ISOLATION_TIMEOUT as this node's release knows it. */
-u64 sim_gates_timeout_ns(const struct sim_world *world, u32 node);
 /* After each call of the core. */
 void sim_gates_schedule(struct sim_world *world, u32 node);
 /* cmcld tells the kernel whether the node has anything. */

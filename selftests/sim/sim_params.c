@@ -167,8 +167,6 @@ static void draw_isolation(struct sim_params *params, struct sim_rng *rng)
 		params->isolation_ns = CORE_ISOLATION_NS_MAX;
 	if (sim_rng_chance(rng, 25 * PERCENT))
 		params->ungated = sim_rng_below(rng, 1u << params->nodes);
-	if (sim_rng_chance(rng, 25 * PERCENT))
-		params->earlier = sim_rng_below(rng, 1u << params->nodes);
 	if (params->healthy)
 		return;
 	if (sim_rng_chance(rng, 40 * PERCENT))
@@ -242,8 +240,6 @@ void sim_params_draw(struct sim_params *params, u64 seed)
 		draw_isolation(params, &rng);
 	if (sim_rng_chance(&rng, 40 * PERCENT))
 		params->stranded = sim_rng_below(&rng, 1u << nodes);
-	if (sim_rng_chance(&rng, 15 * PERCENT))
-		params->unforgiving = sim_rng_below(&rng, 1u << nodes);
 	if (arbiter && sim_rng_chance(&rng, 25 * PERCENT))
 		sim_params_stretch(params, 14 * SIM_NS_PER_S / params->timeout_ns);
 	if (nodes > 1 && !params->lun && !params->healthy && sim_rng_chance(&rng, 12 * PERCENT))
@@ -289,9 +285,8 @@ void sim_params_print(const struct sim_params *params, FILE *out)
 	print_ms(out, "safety", params->safety_ns);
 	print_ms(out, "on detach", params->on_detach_ns);
 	print_ms(out, "isolation", params->isolation_ns);
-	fprintf(out, "  %-14s hang %u ppm, none on %#x, earlier release on %#x\n", "gates",
-		params->gates_hang_ppm, params->ungated, params->earlier);
-	fprintf(out, "  %-14s %#x\n", "unforgiving", params->unforgiving);
+	fprintf(out, "  %-14s hang %u ppm, none on %#x\n", "gates", params->gates_hang_ppm,
+		params->ungated);
 	sim_power_print(&params->power, out);
 	print_quality(&params->quality, out);
 	print_ms(out, "disk min", params->disk_min_ns);

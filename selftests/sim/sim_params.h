@@ -68,8 +68,7 @@ enum sim_override_kind {
  * @start_max_ns: so long a cmcld that starts may wait before it takes part
  * @gasp_ppm: chance that a node that goes down by itself says its last words
  * @isolation_ns: ISOLATION_TIMEOUT; @gates_hang_ppm: chance that a closing takes too long
- * @ungated, @earlier: bit masks of nodes without gates, and with a release without isolation
- * @unforgiving: bit mask of nodes with a release that has isolation, but not rule 29
+ * @ungated: bit mask of nodes without gates
  * @one_at_a_time: no new fault before the last one was taken back
  */
 struct sim_params {
@@ -108,7 +107,7 @@ struct sim_params {
 	u32 gasp_ppm;
 	u64 isolation_ns;
 	u32 gates_hang_ppm;
-	u32 ungated, earlier, unforgiving;
+	u32 ungated;
 	struct sim_power_params power;
 	bool one_at_a_time;
 	bool reboot;

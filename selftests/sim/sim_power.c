@@ -22,9 +22,6 @@ void sim_power_draw(struct sim_params *params)
 		power->fail_ppm = sim_rng_range(&rng, 5 * PERCENT, 100 * PERCENT);
 	if (sim_rng_chance(&rng, 50 * PERCENT))
 		power->late_ppm = 40 * PERCENT;
-	if (sim_rng_chance(&rng, 15 * PERCENT))
-		power->earlier = sim_rng_below(&rng, 1u << params->nodes);
-	power->earlier |= params->earlier | params->unforgiving;
 	if (params->nodes == 2 && sim_rng_chance(&rng, 80 * PERCENT)) {
 		params->arbiter = false;
 		params->lun = false;
@@ -36,13 +33,13 @@ void sim_power_print(const struct sim_power_params *power, FILE *out)
 {
 	if (power->exists)
 		fprintf(out, "  %-14s policy %d, %u to %u %% of the timeout, fail %u late %u "
-			"(ppm), 0.5 on %#x\n", "power", power->fencing, power->percent_min,
-			power->percent_max, power->fail_ppm, power->late_ppm, power->earlier);
+			"(ppm)\n", "power", power->fencing, power->percent_min,
+			power->percent_max, power->fail_ppm, power->late_ppm);
 }
 
 bool sim_power_breaks_ties(const struct sim_params *params)
 {
-	return params->power.exists && params->nodes == 2 && !params->power.earlier;
+	return params->power.exists && params->nodes == 2;
 }
 
 static u64 longest_ns(const struct sim_params *params)
@@ -85,7 +82,7 @@ void sim_power_start(struct sim_world *world, u32 node)
 		.boot = world->node[node].boot, .life = world->node[node].user.life,
 	};
 
-	if (world->params.power.exists && !(world->params.power.earlier >> node & 1))
+	if (world->params.power.exists)
 		sim_queue_put(&world->queue, &event);
 }
 
@@ -216,27 +213,6 @@ void sim_power_vouch(struct sim_world *world, u32 node, u32 target)
 	sim_user_event(world, node, &word, NULL);
 }
 
-void sim_power_filter(const struct sim_world *world, u32 from, u32 to,
-		      struct member_message *message)
-{
-	struct member_commit *commit = NULL;
-
-	if (!(world->params.power.earlier & (1u << from | 1u << to)))
-		return;
-	if (message->type == MEMBER_MESSAGE_COMMIT)
-		commit = &message->commit;
-	else if (message->type == MEMBER_MESSAGE_PREPARE)
-		commit = &message->prepare.commit;
-	else if (message->type == MEMBER_MESSAGE_HEARD)
-		message->heard.switches = 0;
-	else if (message->type == MEMBER_MESSAGE_PROMISE)
-		message->promise.heard.switches = 0;
-	else if (message->type == MEMBER_MESSAGE_JOIN)
-		message->join.heard.switches = 0;
-	for (u16 i = 0; commit && i < commit->wait_count; i++)
-		commit->wait[i].fencing = false;
-}
-
 /* ---- properties ---- */
 
 bool sim_power_has_ended(const struct sim_world *world, const struct core_member *member)
@@ -252,14 +228,10 @@ bool sim_power_has_ended(const struct sim_world *world, const struct core_member
 void sim_power_check_view(struct sim_world *world, const struct core_view *view)
 {
 	const struct sim_params *params = &world->params;
-	u32 members = 0;
 
 	if (view->arbiter != CORE_ARBITER_POWER)
 		return;
-	for (u16 i = 0; i < view->count; i++)
-		members |= 1u << (view->member[i].id - 1);
-	if (view->count != 2 || params->arbiter || !params->power.exists ||
-	    params->power.earlier & members)
+	if (view->count != 2 || params->arbiter || !params->power.exists)
 		check_fail(world, "power breaks only the tie of two that know it", "%s",
 			   sim_view_text(view));
 }

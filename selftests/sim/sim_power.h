@@ -18,7 +18,6 @@ struct sim_world;
  * @exists: each node has a device
  * @percent_min, @percent_max: from a request to its answer, in percent of the timeout
  * @fail_ppm: chance that a request fails; @late_ppm: that it switches off after that all the same
- * @earlier: bit mask of nodes with release 0.5, which knows no devices
  * @unstoppable: bit mask of nodes that count as acting until their power is off
  * @lies: the devices call a frozen machine "off", and leave it alone
  */
@@ -27,7 +26,6 @@ struct sim_power_params {
 	enum member_fencing fencing;
 	u32 percent_min, percent_max;
 	u32 fail_ppm, late_ppm;
-	u32 earlier;
 	u32 unstoppable;
 	bool lies;
 };
@@ -60,9 +58,6 @@ void sim_power_request(struct sim_world *world, u32 node, const struct core_memb
 		       bool tie);
 /* An administrator tells @node that the node @target is off. */
 void sim_power_vouch(struct sim_world *world, u32 node, u32 target);
-/* Removes what release 0.5 neither writes nor reads. */
-void sim_power_filter(const struct sim_world *world, u32 from, u32 to,
-		      struct member_message *message);
 
 /* Will this incarnation never run again? */
 bool sim_power_has_ended(const struct sim_world *world, const struct core_member *member);

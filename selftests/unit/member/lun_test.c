@@ -192,13 +192,13 @@ static void a_reset_forgets_the_votes_and_has_another_identity(void **state)
 
 /* ---- rule 21 ---- */
 
-static void join(struct lun *lun, bool other_claims)
+static void join(struct lun *lun)
 {
 	struct lun_peers *peers = &lun->proof.peers;
 
 	*peers = (struct lun_peers){ .now_ns = 1, .epoch = 1, .patience_ns = 100 };
 	peers->incarnation[2 - lun->node] = 9;
-	peers->claim_ns[2 - lun->node] = other_claims;
+	peers->claim_ns[2 - lun->node] = 1;
 }
 
 static void reboot(struct lun *lun)
@@ -214,8 +214,8 @@ static void reboot(struct lun *lun)
 static int prove(void **state)
 {
 	format(state);
-	join(&one, true);
-	join(&two, true);
+	join(&one);
+	join(&two);
 	assert_int_equal(probe(&one), -ENOKEY);
 	assert_int_equal(prepare(&one, 4), -ENOKEY);
 	assert_int_equal(probe(&two), -ENOKEY);
@@ -251,13 +251,9 @@ static void a_member_that_cannot_write_must_say_so(void **state)
 	assert_int_equal(probe(&one), 1);
 }
 
-static void only_a_joiner_of_an_earlier_release_suspends_the_vote(void **state)
+static void a_joiner_does_not_suspend_the_vote(void **state)
 {
 	one.proof.peers.incarnation[1]++;
-	assert_int_equal(probe(&one), 1);
-	join(&one, false);
-	assert_int_equal(probe(&one), -ENOKEY);
-	probe(&two);
 	assert_int_equal(probe(&one), 1);
 }
 
@@ -316,7 +312,7 @@ int main(void)
 		cmocka_unit_test_setup(a_reset_forgets_the_votes_and_has_another_identity, format),
 		cmocka_unit_test_setup(a_missing_write_of_a_voter_ends_the_proof, prove),
 		cmocka_unit_test_setup(a_member_that_cannot_write_must_say_so, prove),
-		cmocka_unit_test_setup(only_a_joiner_of_an_earlier_release_suspends_the_vote,
+		cmocka_unit_test_setup(a_joiner_does_not_suspend_the_vote,
 				       prove),
 		cmocka_unit_test_setup(after_a_reboot_only_the_proven_lun_votes, prove),
 		cmocka_unit_test_setup(a_rollback_is_undone, prove),

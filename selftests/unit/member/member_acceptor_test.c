@@ -260,7 +260,7 @@ static void a_leaver_that_missed_the_ballot_disarms_with_the_commit(void **state
 
 static struct member_wait wait_for(u16 id, u64 remaining_ms, u64 full_ms)
 {
-	return (struct member_wait){ .id = id, .incarnation = 100 + id, .has_full = full_ms,
+	return (struct member_wait){ .id = id, .incarnation = 100 + id,
 				     .remaining_ns = remaining_ms * MS, .full_ns = full_ms * MS };
 }
 
@@ -326,16 +326,12 @@ static void a_joiner_takes_over_the_waits_of_the_cluster(void **state)
 {
 	const struct core_member third = { .id = 3, .incarnation = 103 };
 
-	for (u64 full_ms = 0; full_ms <= 400; full_ms += 400) {
-		begin(2);
-		start(MEMBER_START_JOIN, NULL);
-		commit_with_wait(EPOCH, "12", wait_for(3, 0, full_ms));
-		assert_logged(FORMED, "0");
-		assert_acted(NODE_SAFE, 1);
-		/* An earlier release does not tell the full wait. */
-		assert_in_range(member_wait_rest_ns(s.member, &third, s.now_ns) / MS,
-				full_ms ?: 1100, full_ms ?: 1110);
-	}
+	begin(2);
+	start(MEMBER_START_JOIN, NULL);
+	commit_with_wait(EPOCH, "12", wait_for(3, 0, 400));
+	assert_logged(FORMED, "0");
+	assert_acted(NODE_SAFE, 1);
+	assert_in_range(member_wait_rest_ns(s.member, &third, s.now_ns) / MS, 400, 410);
 }
 
 int main(void)

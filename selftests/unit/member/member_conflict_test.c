@@ -95,24 +95,15 @@ static void an_older_generation_is_only_outdated(void **state)
 	world_free(w);
 }
 
-static void a_release_without_checksums_joins(void **state)
-{
-	struct world *w = node_returns(GENERATION, 0);
-
-	assert_int_equal(world_members(w, 3), 0x0e);
-	world_free(w);
-}
-
-/* A node of an earlier release sends JOIN whatever the members use. */
 static void the_members_check_the_request_too(void **state)
 {
-	struct world *w = node_returns(GENERATION + 1, 0);
+	struct world *w = node_returns(GENERATION + 1, CHECKSUM);
 	struct member_message *join = calloc(1, sizeof(*join));
 	struct member_event event = { .type = MEMBER_EVENT_MESSAGE, .message = join };
 
 	*join = (struct member_message){
 		.cluster = CLUSTER, .incarnation = inc(w, 3), .from = 3,
-		.generation = GENERATION + 1, .type = MEMBER_MESSAGE_JOIN,
+		.generation = GENERATION + 1, .checksum = CHECKSUM, .type = MEMBER_MESSAGE_JOIN,
 		.join.heard = { .count = 2, .peer = { { .id = 1, .incarnation = inc(w, 1) },
 						      { .id = 2, .incarnation = inc(w, 2) } } },
 	};
@@ -189,7 +180,6 @@ int main(void)
 		cmocka_unit_test(a_newer_generation_waits_for_all_members),
 		cmocka_unit_test(another_content_stays_out_and_saves_the_view),
 		cmocka_unit_test(an_older_generation_is_only_outdated),
-		cmocka_unit_test(a_release_without_checksums_joins),
 		cmocka_unit_test(the_members_check_the_request_too),
 		cmocka_unit_test(two_contents_do_not_form_together),
 		cmocka_unit_test(only_a_single_member_skips_generations),

@@ -38,7 +38,7 @@ static struct script {
 	struct member_config config;
 	u64 now_ns, timer_ns;
 	u64 arbiter, state;			/* of the views that view_of() makes */
-	bool forgives;				/* the other nodes' release has rule 29 */
+	bool grace;				/* the test includes the wait of rule 29 */
 	const char *hears[SCRIPT_NODES + 1];	/* by each node's reports */
 	int error[SCRIPT_TYPES];		/* the kernel's answer to an action */
 	struct core_ages ages;			/* its answer to KERNEL_ACCEPT */

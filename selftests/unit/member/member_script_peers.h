@@ -21,6 +21,9 @@ static inline void deliver(struct member_message *message)
 	if (message->from && !message->incarnation)
 		message->incarnation = 100 + message->from;
 	assert_int_equal(member_message_check(message, CLUSTER), 0);
+	/* The grace would hide the shorter waits of the other rules. */
+	if (!s.grace)
+		s.member->grace.since_ns = 0;
 	tell(MESSAGE, .message = message);
 }
 
@@ -41,7 +44,7 @@ static inline void lose(const char *nodes)
 
 static inline struct member_heard heard_by(u16 node)
 {
-	struct member_heard heard = { .forgives = s.forgives };
+	struct member_heard heard = { 0 };
 
 	for_each_node(id, s.hears[node] ?: "")
 		if (id != node)

@@ -144,15 +144,10 @@ static void a_stranded_half_hides_its_low_ballot_until_it_has_yielded(void **sta
 
 static void a_stranded_half_with_more_packages_begins_at_nine(void **state)
 {
-	for (int forgives = 0; forgives < 2; forgives++) {
-		four_with_arbiter(2, 1);
-		s.forgives = forgives;
-		report("234", "1234");
-		member_stranded(s.member, true);
-		lose("34");
-		/* The ordinary ballots of an earlier release are only above 1. */
-		assert_int_equal(last_sent(PREPARE)->prepare.ballot.counter, forgives ? 9 : 1);
-	}
+	four_with_arbiter(2, 1);
+	member_stranded(s.member, true);
+	lose("34");
+	assert_int_equal(last_sent(PREPARE)->prepare.ballot.counter, 9);
 }
 
 static void a_stranded_half_outbids_at_once_only_a_promise_before_the_tie(void **state)
@@ -188,7 +183,7 @@ static void a_silent_member_is_excluded_at_the_end_of_its_grace(void **state)
 	for (int arrives = 0; arrives < 2; arrives++) {
 		begin(1);
 		s.config.timeout_ns = 4000 * MS;
-		s.forgives = true;
+		s.grace = true;
 		become_member("123", 1);
 		tell(PATH, .path = { 3, 1, arrives });
 		lose("3");
@@ -218,7 +213,7 @@ static void a_tie_without_grace_waits_only_while_it_may_be_none(void **state)
 	for (int i = 0; i < 3; i++) {
 		begin_with_arbiter(1);
 		s.config.timeout_ns = 1000 * MS;
-		s.forgives = true;
+		s.grace = true;
 		assert_int_equal(grace_ms(true), 0);
 		become_member("1234", 1);
 		arbiter_connect(&arbiter, IDENTITY);
@@ -235,7 +230,7 @@ static void a_tie_without_grace_waits_only_while_it_may_be_none(void **state)
 static void a_member_that_was_alone_excludes_nobody_for_two_intervals(void **state)
 {
 	begin(1);
-	s.forgives = true;
+	s.grace = true;
 	become_member("123", 1);
 	lose("23");
 	pass(450);

@@ -78,7 +78,6 @@ static inline void sample_commit(struct member_commit *commit)
 		commit->wait[i].incarnation = sample_u64();
 		commit->wait[i].remaining_ns = sample_u64() >> 30;
 		commit->wait[i].full_ns = commit->wait[i].remaining_ns + i;
-		commit->wait[i].has_full = true;
 		commit->wait[i].fencing = i % 2;
 		commit->wait[i].id = 1 + sample_upto(CORE_NODE_ID_MAX - 1);
 		commit->wait[i].clean = sample_upto(1);

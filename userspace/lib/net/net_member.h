@@ -10,7 +10,7 @@
 #include <base/base.h>
 
 #define NET_MEMBER_SIZE_MAX	(64 * 1024)
-/* Releases up to 0.3 refuse a longer Record.value, so the rest is sent as Record.extension. */
+/* Record.value has at most so many bytes. The rest is sent as Record.extension. */
 #define NET_MEMBER_VALUE_MAX	200
 
 struct member_message;

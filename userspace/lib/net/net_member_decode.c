@@ -84,7 +84,6 @@ static bool get_heard(const Tocsin__Heard *in, struct member_heard *out)
 	if (!in)
 		return false;
 	out->cut = in->cut;
-	out->forgives = in->forgives;
 	out->switches = in->switches;
 	out->switch_ms = in->switch_ms;
 	return get_nodes(in->n_peer, in->peer, out->peer, &out->count);
@@ -117,7 +116,6 @@ static bool get_commit(const Tocsin__Commit *in, struct member_commit *out)
 		out->wait[i].remaining_ns = in->wait[i]->remaining_ns;
 		out->wait[i].clean = in->wait[i]->clean;
 		out->wait[i].full_ns = in->wait[i]->full_ns;
-		out->wait[i].has_full = in->wait[i]->full_known;
 		out->wait[i].fencing = in->wait[i]->fencing;
 		if (!get_id(in->wait[i]->id, 1, &out->wait[i].id))
 			return false;

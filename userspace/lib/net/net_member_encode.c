@@ -3,6 +3,7 @@
 
 #include "net_arena.h"
 
+#include <bytes/previous_release.h>
 #include <member/member_message.h>
 
 #include "tocsin.pb-c.h"
@@ -88,7 +89,7 @@ static Tocsin__Wait *put_wait(struct writer *w, const struct member_wait *wait)
 	out->remaining_ns = wait->remaining_ns;
 	out->clean = wait->clean;
 	out->full_ns = wait->full_ns;
-	out->full_known = wait->has_full;
+	out->full_known = PREVIOUS_FULL_KNOWN;
 	out->fencing = wait->fencing;
 	return out;
 }
@@ -118,7 +119,7 @@ static Tocsin__Heard *put_heard(struct writer *w, const struct member_heard *hea
 	PUT_ARRAY(w, heard->count, CORE_VIEW_MEMBERS_MAX, out->peer, put_node, heard->peer);
 	out->n_peer = heard->count;
 	out->cut = heard->cut;
-	out->forgives = heard->forgives;
+	out->forgives = PREVIOUS_FORGIVES;
 	out->switches = heard->switches;
 	out->switch_ms = heard->switch_ms;
 	return out;

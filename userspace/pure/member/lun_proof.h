@@ -36,7 +36,7 @@ struct lun_claim {
  * @no_quorum_epoch: @epoch at that time
  * @incarnation: of the other members, else 0
  * @claim: those that have arrived since the last request
- * @claim_ns: when the last one arrived; 0: none has, as from an earlier release
+ * @claim_ns: when the last one arrived; 0: none has
  */
 struct lun_peers {
 	u64 now_ns;

@@ -132,7 +132,6 @@ void member_heard_fill(struct member *m, struct member_heard *heard)
 	u16 i;
 
 	heard->count = 0;
-	heard->forgives = true;
 	heard->switches = 0;
 	heard->switch_ms = member_device_slowest_ms(m);
 	for (i = 0; i < m->peer_count; i++) {

@@ -32,7 +32,7 @@ struct member_value {
 /**
  * struct member_wait - an excluded incarnation and the time still to wait
  * @remaining_ns: from now (actions) or from arrival (messages); 0: over
- * @full_ns: the same without last words; earlier releases do not send it, then @has_full is false
+ * @full_ns: the same without last words
  * @clean: it left in order; never a wait
  * @fencing: the wait also lasts until the coordinator has had it switched off (rule 31)
  */
@@ -42,7 +42,6 @@ struct member_wait {
 	u64 full_ns;
 	u16 id;
 	bool clean;
-	bool has_full;
 	bool fencing;
 };
 
@@ -60,7 +59,6 @@ struct member_heard {
 	u64 switches;	/* those that it can switch off in a tie, by index in @peer (rule 32) */
 	u32 switch_ms;	/* how long its slowest device takes to stop a node */
 	u16 count;
-	bool forgives;	/* the sender's release has rule 29 */
 	struct core_member peer[CORE_VIEW_MEMBERS_MAX];
 };
 

@@ -100,13 +100,11 @@ static bool peer_refutes(struct lun_proof *proof, u16 i, u64 identity)
 		      peers->now_ns > proof->changed_ns[i] + peers->patience_ns &&
 		      peers->now_ns > peers->claim_ns[i] + peers->patience_ns;
 
-	if (missing || silent) {
-		proof->seen &= ~(1u << i);
-		proof->missed |= 1u << i;
-		return silent || claim->proven;
-	}
-	/* An earlier release votes without a proof. */
-	return peers->incarnation[i] && !peers->claim_ns[i] && !(proof->seen >> i & 1);
+	if (!missing && !silent)
+		return false;
+	proof->seen &= ~(1u << i);
+	proof->missed |= 1u << i;
+	return silent || claim->proven;
 }
 
 void lun_proof_check(struct lun_proof *proof, const struct lun_survey *survey, bool lost)

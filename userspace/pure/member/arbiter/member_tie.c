@@ -81,17 +81,7 @@ struct member_tie member_tie(struct member *m)
 	return tie;
 }
 
-/* The ordinary counters of a release without rule 29 begin at 2. */
-static bool low_counters_are_free(struct member *m, u64 others)
-{
-	for (u16 i = 0; i < m->installed.count; i++)
-		if (others >> i & 1 &&
-		    !member_peer_find(m, m->installed.member[i].id)->report.forgives)
-			return false;
-	return true;
-}
-
-/* Promises count within one epoch. So a low ballot loses against every release's ordinary one. */
+/* Promises count within one epoch. So a low ballot loses against each ordinary one. */
 u64 member_tie_low_counter(struct member *m)
 {
 	const struct member_proposal *last = &m->proposal;
@@ -109,7 +99,7 @@ u64 member_tie_low_counter(struct member *m)
 			    last->epoch == m->installed.epoch + 1 ? last->ballot.counter : 0);
 	if (used && m->now_ns >= tie.retry_ns)
 		return 0;
-	if (tie.ours > tie.theirs && low_counters_are_free(m, tie.others))
+	if (tie.ours > tie.theirs)
 		used = member_later(used, MEMBER_LOW_COUNTERS / 2);
 	return used < MEMBER_LOW_COUNTERS ? used + 1 : 0;
 }

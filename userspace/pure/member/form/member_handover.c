@@ -3,7 +3,7 @@
 
 #include <member/member_state.h>
 
-/* Earlier releases read such a view as one whose members have all crashed. */
+/* All members of the view of a halted cluster have this incarnation. */
 #define HALTED_INCARNATION	(~0ULL)
 
 bool member_view_is_halted(const struct core_view *view)

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * A node takes part only with the others' configuration, and not from a later era (membership.rst,
- * rule 30). Both sides apply the rule, because either may have a release without it.
+ * rule 30). Both sides apply the rule.
  */
 #include <member/member_handover.h>
 #include <member/member_state.h>
 
-/* @epoch: of the others' view; 0: they have none. What a release does not tell is 0. */
+/* @epoch: of the others' view; 0: they have none. An origin that is not known is all 0. */
 static enum member_conflict_cause compare(const struct member_origin *node,
 					  const struct member_origin *others, u64 epoch)
 {
@@ -18,7 +18,7 @@ static enum member_conflict_cause compare(const struct member_origin *node,
 		return MEMBER_CONFLICT_OLDER;
 	if (node->generation > others->generation)
 		return MEMBER_CONFLICT_NEWER;
-	if (node->checksum && others->checksum && node->checksum != others->checksum)
+	if (node->checksum != others->checksum)
 		return MEMBER_CONFLICT_CONTENT;
 	return MEMBER_CONFLICT_NONE;
 }

@@ -36,10 +36,7 @@ void member_grace_path(struct member *m, const struct member_event *event)
 	peer->arrives |= event->path.arrives << event->path.index;
 }
 
-/*
- * Return: the members that the value excludes against their will, by index; 0 if it may not wait.
- * A member of an earlier release that returned late could exclude a healthy one.
- */
+/* Return: the members that the value excludes against their will, by index; 0: no grace. */
 static u64 awaited(struct member *m)
 {
 	const struct member_proposal *p = &m->proposal;
@@ -54,8 +51,6 @@ static u64 awaited(struct member *m)
 
 		if (!peer)
 			continue;
-		if (peer->report_incarnation != member->incarnation || !peer->report.forgives)
-			return 0;
 		if (peer->incarnation != member->incarnation ||
 		    peer->last.incarnation == member->incarnation)
 			return 0;

@@ -344,7 +344,6 @@ static void chosen(struct member *m)
 		if (p->off >> i & 1)
 			p->safe_at_ns[i] = member_later(p->safe_at_ns[i],
 							member_power_safe_ns(m, gone));
-		wait->has_full = true;
 		wait->full_ns = p->safe_at_ns[i] > m->now_ns ? p->safe_at_ns[i] - m->now_ns : 0;
 		safe_ns = member_earlier(p->safe_at_ns[i],
 					 member_gasp_safe_ns(m, gone->id, gone->incarnation));

@@ -60,7 +60,6 @@ void member_waits_fill(struct member *m, struct member_commit *commit)
 		wait->clean = excluded->clean;
 		wait->remaining_ns = remaining(m, excluded);
 		wait->full_ns = full_remaining(excluded, m->now_ns);
-		wait->has_full = true;
 		wait->fencing = excluded->fenced_ns;
 	}
 }
@@ -82,7 +81,7 @@ void member_waits_tighten(struct member *m, const struct member_commit *commit, 
 			continue;
 		if (at_ns + wait->remaining_ns < excluded->safe_at_ns)
 			excluded->safe_at_ns = at_ns + wait->remaining_ns;
-		if (wait->has_full && at_ns + wait->full_ns < excluded->full_at_ns)
+		if (at_ns + wait->full_ns < excluded->full_at_ns)
 			excluded->full_at_ns = at_ns + wait->full_ns;
 		excluded->clean |= wait->clean;
 		if (!wait->fencing)
@@ -135,7 +134,7 @@ static void left_add(struct member *m, const struct member_excluded *excluded, u
 	member_report(m, MEMBER_REASON_EXCLUDED, left->id, epoch, left->remaining_ns);
 }
 
-/* A figure of an earlier release never asks for it, and neither does a missing one. */
+/* A member without a figure in @commit is not waited for until it is off. */
 static u64 fenced_ns(const struct member_commit *commit, const struct core_member *gone)
 {
 	for (u16 i = 0; i < commit->wait_count; i++)
@@ -178,8 +177,7 @@ void member_waits_install(struct member *m, const struct core_view *former,
 			continue;
 		excluded = excluded_add(m, wait->id, wait->incarnation);
 		excluded->safe_at_ns = at_ns + wait->remaining_ns;
-		excluded->full_at_ns = at_ns + (wait->has_full ? wait->full_ns :
-							     m->takeover_wait_ns);
+		excluded->full_at_ns = at_ns + wait->full_ns;
 		excluded->clean = wait->clean;
 		excluded->fenced_ns = wait->fencing ? MEMBER_NEVER : 0;
 	}
