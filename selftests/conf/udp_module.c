@@ -283,7 +283,6 @@ int nl_attach(struct nl *nl, const struct nl_config *config, u64 *incarnation)
 		return err;
 	module->core = nl->core;
 	fake_peer_list = list_peers;
-	nl->released = getenv("RELEASED_MODULE");
 	fd = socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK, 0);
 	if (bind(fd, (struct sockaddr *)&any, sizeof(any)) || pipe2(alive, O_CLOEXEC))
 		return -errno;

@@ -15,7 +15,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 	if (lan_report_decode(&report, data, size))
 		return 0;
 	lan_report_encode(&report, again);
-	if (memcmp(again, data, size < sizeof(again) ? LAN_REPORT_BYTES_MIN : sizeof(again)))
+	if (memcmp(again, data, sizeof(again)))
 		abort();
 	return 0;
 }

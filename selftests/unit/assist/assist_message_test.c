@@ -99,14 +99,9 @@ static void steps_apart(void **state)
 		steps++;
 	}
 	assert_int_equal(steps, 5 + CONF_SERVICES_MAX);
-	assert_true(assist_steps_are_new(p));
-	p->word_count = 0;
-	p->word[p->word_count++] = "service=svc";
-	p->word[p->word_count++] = "cmd=/bin/x";
-	assert_false(assist_steps_are_new(p));
 }
 
-/* The words of the first release, in its order: its cmcld, and its notes in /run. */
+/* The words of the first release, in its order: its notes in /run. */
 static void first_release(void **state)
 {
 	static const char body[] =
@@ -127,7 +122,6 @@ static void first_release(void **state)
 	for (u16 i = 0; i < 6; i++, at = assist_step_next(&out.package, at))
 		assert_non_null(assist_step_value(&out.package, at, types[i]));
 	assert_int_equal(at, out.package.word_count);
-	assert_false(assist_steps_are_new(&out.package));
 	assert_int_equal(out.package.halt_timeout_ns, 6);
 }
 

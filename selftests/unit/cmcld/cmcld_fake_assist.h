@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include <assist/assist.h>
+#include <bytes/previous_release.h>
 #include <conf/conf.h>
 #include <pkg/pkg.h>
 
@@ -56,7 +57,7 @@ static void assist_hello(struct assistant *assistant)
 		assist_send(assistant, out);
 	}
 	out->head.type = ASSIST_READY;
-	out->head.takes = atomic_load(&assistant->old) ? 0 : ASSIST_TAKES_STEPS;
+	out->head.takes = atomic_load(&assistant->old) ? 0 : PREVIOUS_TAKES_READY;
 }
 
 static void assist_answer(struct assistant *assistant)

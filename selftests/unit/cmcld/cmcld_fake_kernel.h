@@ -37,7 +37,6 @@ struct nl {
 	u64 interval_ns;
 	u64 due_ns;
 	bool dead;
-	bool released;			/* the first release's module */
 	bool speaks;			/* has a key to sign with */
 	const struct nl_peer *listed;	/* what nl_peer_list() gives, a single one */
 	int list_err;			/* or what it fails with, once */

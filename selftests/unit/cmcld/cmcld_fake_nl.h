@@ -74,28 +74,22 @@ int nl_peer_del(struct nl *nl, u16 id)
 
 int nl_timing_set(struct nl *nl, u64 interval_ns, u64 timeout_ns)
 {
-	if (nl->released)
-		return -EOPNOTSUPP;
 	return FAKE_CALL(nl, core_timing_set(nl->core, interval_ns, timeout_ns, base_clock_ns()));
 }
 
 int nl_safety_set(struct nl *nl, u64 timeout_ns, u64 margin_ns)
 {
-	if (nl->released)
-		return -EOPNOTSUPP;
 	return FAKE_CALL(nl, core_safety_set(nl->core, timeout_ns, base_clock_ns()));
 }
 
 int nl_notes_set(struct nl *nl, u16 id, u16 notes)
 {
-	return nl->released ? -EOPNOTSUPP : FAKE_CALL(nl, core_notes_set(nl->core, id, notes));
+	return FAKE_CALL(nl, core_notes_set(nl->core, id, notes));
 }
 
 int nl_gates_set(struct nl *nl, const struct core_gate_rules *rules, const char *const *disk,
 		 size_t disks)
 {
-	if (nl->released)
-		return -EOPNOTSUPP;
 	return FAKE_CALL(nl, core_gates_closed(nl->core) ? -EAGAIN : (nl->rules = *rules, 0));
 }
 

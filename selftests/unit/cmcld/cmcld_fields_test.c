@@ -87,7 +87,7 @@ static void nodes_fill(struct cmcld_snapshot *snapshot)
 	snapshot->wait = (struct cmcld_wait){ .until_ns = 1, .what = "node n2" };
 	snapshot->phase = CMCLD_MEMBER;
 	snapshot->node[0].state = snapshot->node[1].state = CMCLD_NODE_RUNNING;
-	base_str_print(snapshot->node[0].version, TOCSIN_VERSION_MAX, "0.3");
+	base_str_print(snapshot->node[0].version, TOCSIN_VERSION_MAX, "0.6");
 	snapshot->view = (struct core_view){ .epoch = 7, .coordinator = 1, .count = 2 };
 	for (u16 i = 0; i < 2; i++)
 		snapshot->view.member[i].id = i + 1;
@@ -110,7 +110,7 @@ static void nodes_fill(struct cmcld_snapshot *snapshot)
 		CMCLD_FENCING_LEFT_OFF, "why",
 		{ { CMCLD_DEVICE_WRONG, .disproved = true, .stop_ns = 1, .why = "why" } },
 	};
-	snapshot->module_lacks_power = true;
+	snapshot->node[1].too_old = snapshot->wait.needs_upgrade = true;
 	snapshot->node[1].conflict = (struct member_conflict){ MEMBER_CONFLICT_ERA, .with = 1 };
 	snapshot->resources = (struct cmcld_values){
 		.count = 2, .name = { "san", "free_gb" }, .extended = { false, true },

@@ -122,7 +122,7 @@ static void what_else_keeps_it_from_running_is_told(void **state)
 	assert_non_null(strstr(text, "unable to run"));
 }
 
-static void a_new_safety_timeout_needs_the_module_and_the_grace(void **state)
+static void a_new_safety_timeout_needs_the_grace(void **state)
 {
 	struct conf *next = demo_conf("SAFETY_TIMEOUT 1s\n", 0, (const char *const[]){ NULL });
 	char why[CMCLD_CONFIG_TEXT_MAX];
@@ -133,8 +133,6 @@ static void a_new_safety_timeout_needs_the_module_and_the_grace(void **state)
 	assert_non_null(strstr(why, "CMCLD_ON_DETACH_MS"));
 	config.options.on_detach_ns = 0;
 	assert_int_equal(cmcld_pet_check(&cmcld, next, why), 0);
-	fake_node[1]->released = true;
-	assert_int_equal(cmcld_pet_retime(&cmcld, next), -EOPNOTSUPP);
 	world_end();
 	free(next);
 }
@@ -159,7 +157,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_wait_for_the_kernel_is_told_as_one_only),
 		cmocka_unit_test(what_else_keeps_it_from_running_is_told),
-		cmocka_unit_test(a_new_safety_timeout_needs_the_module_and_the_grace),
+		cmocka_unit_test(a_new_safety_timeout_needs_the_grace),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);

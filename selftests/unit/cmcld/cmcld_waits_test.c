@@ -136,7 +136,7 @@ static void names_the_script_of_another_node(void **state)
 }
 
 /* It answers EOPNOTSUPP, or nothing at all. */
-static void says_what_it_knows_beside_an_older_node(void **state)
+static void says_what_it_knows_if_the_owner_refuses(void **state)
 {
 	static const char refusal[] =
 		"{\"answer\":%llu,\"code\":95,\"text\":\"no such operation\"}";
@@ -335,7 +335,7 @@ int main(void)
 						end_world),
 		cmocka_unit_test_setup_teardown(names_the_script_of_another_node, begin_world,
 						end_world),
-		cmocka_unit_test_setup_teardown(says_what_it_knows_beside_an_older_node,
+		cmocka_unit_test_setup_teardown(says_what_it_knows_if_the_owner_refuses,
 						begin_world, end_world),
 		cmocka_unit_test_setup_teardown(a_node_that_leaves_tells_who_asked, begin_world,
 						end_world),

@@ -256,7 +256,8 @@ static void package_with_address(void **state)
 	m.head.type = ASSIST_HELLO;
 	m.head.node = 1;
 	m.head.incarnation = 5;
-	m.head.takes = ASSIST_TAKES_ADDRESS;
+	m.head.takes = PREVIOUS_TAKES_HELLO;
+	watched = ASSIST_ADDRESS;
 	m.package.node = "n1";
 	m.package.cluster = "test";
 	m.address_count = 2;

@@ -59,14 +59,9 @@ WORLD void disk_need(void)
 	free(name);
 }
 
-/* As a cmcld of this release. */
 WORLD void ready_for_stalls(void)
 {
-	struct assist_message message = { .head = {
-		.type = ASSIST_HELLO, .node = 1, .incarnation = 5, .takes = ASSIST_TAKES_STALL },
-		.package = { .node = "n1", .cluster = "test" } };
-
-	put(&message);
+	hello_watch(5, ASSIST_STALL);
 	expect(ASSIST_READY, 0);
 }
 

@@ -45,13 +45,7 @@ static int monitor_down(void **state)
 
 static void greet(void)
 {
-	const struct assist_message hello = {
-		.head = { .type = ASSIST_HELLO, .node = 1, .incarnation = 5,
-			  .takes = ASSIST_TAKES_STORAGE },
-		.package = { .node = "n1", .cluster = "test" },
-	};
-
-	put(&hello);
+	hello_watch(5, ASSIST_STORAGE);
 	do {
 		assert_true(take(WAIT_MS));
 	} while (got.head.type != ASSIST_READY);
@@ -246,6 +240,18 @@ static void a_mount_that_a_failed_halt_leaves_is_up(void **state)
 
 /* ---- file systems on a device ---- */
 
+/* The reports that come meanwhile only tell how long writes take. */
+static void assert_storage_stays_up(void)
+{
+	u64 until_ns = base_clock_ns() + QUIET_MS * BASE_NS_PER_MS;
+
+	while (base_clock_ns() < until_ns && take(QUIET_MS)) {
+		assert_int_equal(got.head.type, ASSIST_STORAGE);
+		assert_int_equal(got.head.number, PKG_STORAGE_OK);
+		assert_string_equal(got.storage.why, "");
+	}
+}
+
 static void shut_down(const char *type)
 {
 	u32 how = 2;
@@ -256,7 +262,7 @@ static void shut_down(const char *type)
 	volume_add(loop_make(type), type, "data");
 	start();
 	assert_true(shell("fsfreeze -f data"));
-	assert_false(take(QUIET_MS));
+	assert_storage_stays_up();
 	assert_true(shell("fsfreeze -u data"));
 	fd = open(path_in_top("data"), O_RDONLY | O_CLOEXEC);
 	assert_int_equal(ioctl(fd, FS_SHUTDOWN, &how), 0);
@@ -292,7 +298,7 @@ static void ext4_continues_after_an_error(void **state)
 	word_add(&m, ".fs_mount_opt=errors=continue");
 	start();
 	assert_true(shell("echo test >/sys/fs/ext4/$(basename $(cat loop))/trigger_fs_error"));
-	assert_false(take(QUIET_MS));
+	assert_storage_stays_up();
 }
 
 /* The lost disk counts, not the file system that fails for it. */

@@ -63,7 +63,7 @@ static pid_t prepare(const char *script)
 
 	world_need();
 	ready(5);
-	assert_true(got.head.takes & ASSIST_TAKES_PREPARE);
+	assert_int_equal(got.head.takes, PREVIOUS_TAKES_READY);
 	package_init(&m, ASSIST_PREPARE, 2);
 	base_str_print(log_path, sizeof(log_path), "%s", m.package.log_file);
 	m.package.log_file = log_path;

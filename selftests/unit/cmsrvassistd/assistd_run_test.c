@@ -389,6 +389,31 @@ static void steps_that_cannot_be(void **state)
 	assert_true(file_has("order", "pre stop"));
 }
 
+/* Its HELLO names another incarnation, for which the package would be killed. */
+static void a_cmcld_of_release_0_5_is_refused(void **state)
+{
+	struct assist_message m;
+
+	world_need();
+	ready(5);
+	package_init(&m, ASSIST_START, 1);
+	service_add(&m, "svc", "exec sleep 1000", 0);
+	put(&m);
+	expect(ASSIST_STARTED, PKG_OK);
+	close(cmcld);
+	cmcld_connect();
+	put(&(struct assist_message){
+		.head = { .type = ASSIST_HELLO, .node = 1, .incarnation = 6, .takes = 0xbf },
+		.package = { .node = "n1", .cluster = "test" } });
+	package_init(&m, ASSIST_HALT, 1);
+	put(&m);
+	assert_false(take(500));
+	close(cmcld);
+	cmcld_connect();
+	hello(5);
+	expect(ASSIST_FOUND, 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -406,6 +431,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(another_incarnation, world_up, world_down),
 		cmocka_unit_test_setup_teardown(halt_of_nothing, world_up, world_down),
 		cmocka_unit_test_setup_teardown(steps_that_cannot_be, world_up, world_down),
+		cmocka_unit_test_setup_teardown(a_cmcld_of_release_0_5_is_refused, world_up,
+						world_down),
 	};
 
 	base_log_start("test", BASE_LOG_CRITICAL);

@@ -73,20 +73,11 @@ static void mac_of_stranger(char text[NEIGHBOUR_MAC_TEXT])
 	snprintf(text, NEIGHBOUR_MAC_TEXT, "02:00:00:aa:bb:cc");
 }
 
-static void greet(u8 takes)
-{
-	struct assist_message m = { .head = {
-		.type = ASSIST_HELLO, .node = 1, .incarnation = 5, .takes = takes } };
-
-	m.package.node = "n1";
-	m.package.cluster = "test";
-	put(&m);
-}
-
-static void begin(struct assist_message *m, u8 takes, const char *first, const char *second)
+static void begin(struct assist_message *m, enum assist_type news, const char *first,
+		  const char *second)
 {
 	world_need();
-	greet(takes);
+	hello_watch(5, news);
 	expect(ASSIST_READY, 0);
 	package_init(m, ASSIST_START, 1);
 	word_add(m, "address=%s", first);
@@ -133,7 +124,7 @@ static void taken_away(void **state)
 {
 	struct assist_message m;
 
-	begin(&m, ASSIST_TAKES_ADDRESS, "10.7.0.102/24", "fd77::102/64");
+	begin(&m, ASSIST_ADDRESS, "10.7.0.102/24", "fd77::102/64");
 	assert_int_equal(ip("addr del 10.7.0.102/32 dev n0"), 0);
 	wait_links("10.7.0.102/24", 1);
 	wait_file("web.log", "what=address-restored address=10.7.0.102 interface=n0");
@@ -156,7 +147,7 @@ static void taken_away_again_and_again(void **state)
 	struct conf_address a = address("10.7.0.102/24");
 	struct assist_message m;
 
-	begin(&m, ASSIST_TAKES_ADDRESS, "10.7.0.102/24", "fd77::102/64");
+	begin(&m, ASSIST_ADDRESS, "10.7.0.102/24", "fd77::102/64");
 	while (!take(1))
 		assistd_address_remove(&a);
 	assert_int_equal(got.head.type, ASSIST_ADDRESS);
@@ -172,7 +163,7 @@ static void news_is_lost(void **state)
 	struct assist_message m;
 	FILE *batch;
 
-	begin(&m, ASSIST_TAKES_ADDRESS, "10.7.0.102/24", "fd77::102/64");
+	begin(&m, ASSIST_ADDRESS, "10.7.0.102/24", "fd77::102/64");
 	batch = fopen(path_in_top("batch"), "w");
 	assert_non_null(batch);
 	for (int i = 0; i < 2000; i++)
@@ -190,7 +181,7 @@ static void cannot_be_put_back(void **state)
 {
 	struct assist_message m;
 
-	begin(&m, ASSIST_TAKES_ADDRESS, "10.7.0.102/24", "fd77::102/64");
+	begin(&m, ASSIST_ADDRESS, "10.7.0.102/24", "fd77::102/64");
 	assert_int_equal(ip("link set n0 down"), 0);
 	expect_address(ASSIST_ADDRESS_MISSING, "fd77::102");
 	assert_string_equal(got.text, "no interface has an address in its subnet");
@@ -198,27 +189,13 @@ static void cannot_be_put_back(void **state)
 	/* Who connects anew is told, too. */
 	close(cmcld);
 	cmcld_connect();
-	greet(ASSIST_TAKES_ADDRESS);
+	hello_watch(5, ASSIST_ADDRESS);
 	expect(ASSIST_FOUND, 0);
 	expect(ASSIST_READY, 0);
 	expect_address(ASSIST_ADDRESS_MISSING, "fd77::102");
 	assert_int_equal(ip("link set n0 up"), 0);
 	assert_int_equal(ip("addr add fd77::1/64 dev n0 nodad"), 0);
 	expect_address(ASSIST_ADDRESS_UP, "fd77::102");
-	wait_links("fd77::102/64", 1);
-}
-
-/* It would take the message for a fault, and a node that loses cmsrvassistd resets. */
-static void older_cmcld_is_not_told(void **state)
-{
-	struct assist_message m;
-
-	begin(&m, 0, "10.7.0.102/24", "fd77::102/64");
-	assert_int_equal(ip("link set n0 down"), 0);
-	wait_file("web.log", "what=address-missing address=fd77::102");
-	round_trip();
-	assert_int_equal(ip("link set n0 up"), 0);
-	assert_int_equal(ip("addr add fd77::1/64 dev n0 nodad"), 0);
 	wait_links("fd77::102/64", 1);
 }
 
@@ -233,7 +210,7 @@ static void used_by_another_host(void **state, const char *which, const char *ad
 	rival_pause_us = 100000;
 	assert_int_equal(at_stranger(add, NULL), 0);
 	/* It starts all the same, and at once. */
-	begin(&m, ASSIST_TAKES_ADDRESS, "10.7.0.105/24", which);
+	begin(&m, ASSIST_ADDRESS, "10.7.0.105/24", which);
 	expect_address(ASSIST_ADDRESS_CONFLICT, text);
 	assert_string_equal(got.text, mac);
 	snprintf(line, sizeof(line), "what=address-conflict address=%s mac=%s", text, mac);
@@ -267,7 +244,7 @@ static void one_of_many_is_used_by_another_host(void **state)
 	rival_pause_us = 100000;
 	assert_int_equal(at_stranger(add, NULL), 0);
 	world_need();
-	greet(ASSIST_TAKES_ADDRESS);
+	hello_watch(5, ASSIST_ADDRESS);
 	expect(ASSIST_READY, 0);
 	package_init(&m, ASSIST_START, 1);
 	for (int i = 120; i < 160; i++)
@@ -347,7 +324,7 @@ static void runs_without_a_barrier(void **state)
 	struct assist_message m;
 
 	world_need();
-	greet(0);
+	hello(5);
 	expect(ASSIST_READY, 0);
 	package_init(&m, ASSIST_START, 1);
 	word_add(&m, ".address_policy=%s", "when_ready");
@@ -369,7 +346,6 @@ int main(void)
 		cmocka_unit_test_setup_teardown(taken_away_again_and_again, world_up, world_down),
 		cmocka_unit_test_setup_teardown(news_is_lost, world_up, world_down),
 		cmocka_unit_test_setup_teardown(cannot_be_put_back, world_up, world_down),
-		cmocka_unit_test_setup_teardown(older_cmcld_is_not_told, world_up, world_down),
 		cmocka_unit_test_setup_teardown(used_by_another_host_four, world_up, world_down),
 		cmocka_unit_test_setup_teardown(used_by_another_host_six, world_up, world_down),
 		cmocka_unit_test_setup_teardown(added_by_a_script, world_up, world_down),

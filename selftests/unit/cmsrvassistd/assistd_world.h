@@ -12,6 +12,8 @@
 #include "cmsrvassistd_state.h"
 #include "cmsrvassistd_watch.h"
 
+#include <bytes/previous_release.h>
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <cmocka.h>
@@ -119,7 +121,17 @@ WORLD void put(const struct assist_message *message)
 	assert_int_equal(send(cmcld, bytes, (size_t)length, 0), length);
 }
 
-/* The next message but STEP into @got; false: none in time. */
+/* The one type of news that the test looks at; 0: none. */
+static enum assist_type watched;
+
+WORLD bool is_skipped(enum assist_type type)
+{
+	return type != watched && (type == ASSIST_STEP || type == ASSIST_ADDRESS ||
+				   type == ASSIST_STORAGE || type == ASSIST_STALL ||
+				   type == ASSIST_COMING || type == ASSIST_OUTPUT);
+}
+
+/* The next answer, or news of the watched type, into @got; false: none in time. */
 WORLD bool take(int wait_ms)
 {
 	struct pollfd ready = { .fd = cmcld, .events = POLLIN };
@@ -139,7 +151,7 @@ WORLD bool take(int wait_ms)
 		}
 		if (assist_decode(&got, bytes, (size_t)length, &why))
 			fail_msg("bad message from cmsrvassistd: %s", why);
-	} while (got.head.type == ASSIST_STEP);
+	} while (is_skipped(got.head.type));
 	return true;
 }
 
@@ -150,14 +162,21 @@ WORLD void expect(enum assist_type type, int number)
 	assert_int_equal(got.head.number, number);
 }
 
-WORLD void hello(u64 incarnation)
+WORLD void hello_watch(u64 incarnation, enum assist_type news)
 {
 	struct assist_message message = { .head = {
-		.type = ASSIST_HELLO, .node = 1, .incarnation = incarnation } };
+		.type = ASSIST_HELLO, .node = 1, .incarnation = incarnation,
+		.takes = PREVIOUS_TAKES_HELLO } };
 
+	watched = news;
 	message.package.node = "n1";
 	message.package.cluster = "test";
 	put(&message);
+}
+
+WORLD void hello(u64 incarnation)
+{
+	hello_watch(incarnation, 0);
 }
 
 /* A package with nothing in it but a name and a log. */

@@ -25,7 +25,7 @@ struct letter {
 };
 
 /*
- * @up: takes part; @deaf: knows nothing of holds, as earlier releases
+ * @up: takes part; @deaf: answers nothing
  * @busy: nothing may be decided; @said: newest PROGRESS or RESULT
  * @highest: slot that was ever used
  */

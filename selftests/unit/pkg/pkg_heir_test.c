@@ -132,16 +132,6 @@ static void cmsrvassistd_restarts(void **state)
 	ends_on(2, true);
 }
 
-static void an_earlier_release_gets_no_hint(void **state)
-{
-	begin(4);
-	w.node[2].released = true;
-	world_run(3000 * MS);
-	cut_off();
-	prepared_on(0);
-	ends_on(2, false);
-}
-
 static void the_target_of_a_move_prepares_during_the_halt(void **state)
 {
 	for (u16 coordinator = 1; coordinator <= 3; coordinator++) {
@@ -189,7 +179,6 @@ int main(void)
 		cmocka_unit_test(the_plan_changes),
 		cmocka_unit_test(hints_are_lost),
 		cmocka_unit_test(cmsrvassistd_restarts),
-		cmocka_unit_test(an_earlier_release_gets_no_hint),
 		cmocka_unit_test(the_target_of_a_move_prepares_during_the_halt),
 		cmocka_unit_test(a_failed_halt_ends_the_preparation),
 		cmocka_unit_test(nobody_prepares_what_is_to_stay_down),

@@ -307,7 +307,7 @@ static void cmhaltpkg_ends_it(void **state)
 	}
 }
 
-static void earlier_releases_read_its_refusals(void **state)
+static void a_refusal_has_its_details(void **state)
 {
 	struct pkg_message in, out = { .type = PKG_MSG_REPLY, .reply = {
 		.answer = PKG_ANSWER_RESULT, .result = PKG_E_STRANDS, .other = 5, .about = 7 } };
@@ -318,15 +318,11 @@ static void earlier_releases_read_its_refusals(void **state)
 	assert_int_equal(in.reply.result, PKG_E_STRANDS);
 	assert_int_equal(in.reply.other, 5);
 	assert_int_equal(in.reply.about, 7);
-	assert_true(pkg_message_decode(&in, data, length - 5));
-	assert_int_equal(in.reply.result, PKG_E_NODE_UNABLE);
 
 	out.reply = (struct pkg_reply){ .result = PKG_E_NODE_UNABLE, .other = PKG_LACK_DISKS };
 	length = (u16)pkg_message_encode(&out, data);
 	assert_true(pkg_message_decode(&in, data, length));
 	assert_int_equal(in.reply.other, PKG_LACK_DISKS);
-	assert_true(pkg_message_decode(&in, data, length - 3));
-	assert_int_equal(in.reply.other, PKG_LACK_UNTOLD);
 }
 
 int main(void)
@@ -344,7 +340,7 @@ int main(void)
 		cmocka_unit_test(lost_target_brings_all_back),
 		cmocka_unit_test(repeated_request_joins_the_move),
 		cmocka_unit_test(cmhaltpkg_ends_it),
-		cmocka_unit_test(earlier_releases_read_its_refusals),
+		cmocka_unit_test(a_refusal_has_its_details),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

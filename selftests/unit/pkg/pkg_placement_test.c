@@ -201,9 +201,6 @@ static void cmrunpkg_displaces_nothing(void **state)
 	assert_int_equal(runs(BASE), 0);
 	assert_int_equal(runs(2), 1);
 	assert_int_equal(status_at(2, BASE).why, PKG_WHY_EXCLUDED);
-	/* Earlier releases refuse a record with a reason that they do not know. */
-	for (u32 i = 0; i < w.log_count; i++)
-		assert_in_range(w.log[i].data[2], 0, PKG_WHY_FAILBACK);
 }
 
 /* The view has adopted the start of "base", but that is committed only afterwards. */

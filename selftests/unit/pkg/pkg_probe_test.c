@@ -152,13 +152,11 @@ static void a_node_that_hangs_delays_the_start_for_a_while(void **state)
 	assert_int_equal(status(0).node, 1);
 }
 
-static void nodes_that_are_away_or_older_delay_nothing(void **state)
+static void nodes_that_are_away_delay_nothing(void **state)
 {
 	begin(1);
-	w.probes_hang = 1 << 2;
 	node_boot(1);
 	node_boot(2);
-	w.node[2].released = true;
 	world_view(1 << 1 | 1 << 2);
 	world_run(200 * MS);
 	assert_int_equal(status(0).node, 1);
@@ -323,20 +321,6 @@ static void a_lost_cmsrvassistd_is_asked_again(void **state)
 	reported_on(3);
 }
 
-static void earlier_releases_understand_the_refusal(void **state)
-{
-	struct pkg_message in, out = { .type = PKG_MSG_REPLY, .reply = {
-		.answer = PKG_ANSWER_RESULT, .result = PKG_E_ACTIVE, .node = 3, .other = 5 } };
-	u8 data[PKG_MESSAGE_MAX];
-	u16 length = (u16)pkg_message_encode(&out, data);
-
-	assert_true(pkg_message_decode(&in, data, length));
-	assert_int_equal(in.reply.result, PKG_E_ACTIVE);
-	assert_int_equal(in.reply.other, 5);
-	assert_true(pkg_message_decode(&in, data, length - 3));
-	assert_int_equal(in.reply.result, PKG_E_RUNNING);
-}
-
 static void an_isolation_ends_no_wait(void **state)
 {
 	begin(1);
@@ -384,7 +368,7 @@ int main(void)
 		cmocka_unit_test(a_start_where_it_is_active_is_no_second_start),
 		cmocka_unit_test(a_new_or_changed_package_is_probed),
 		cmocka_unit_test(a_node_that_hangs_delays_the_start_for_a_while),
-		cmocka_unit_test(nodes_that_are_away_or_older_delay_nothing),
+		cmocka_unit_test(nodes_that_are_away_delay_nothing),
 		cmocka_unit_test(a_finding_ends_with_its_node),
 		cmocka_unit_test(a_node_with_a_finding_is_not_halted),
 		cmocka_unit_test(a_takeover_waits_for_no_probe),
@@ -394,7 +378,6 @@ int main(void)
 		cmocka_unit_test(the_end_of_maintenance_mode_is_probed),
 		cmocka_unit_test(a_halted_package_leaves_maintenance_mode),
 		cmocka_unit_test(a_lost_cmsrvassistd_is_asked_again),
-		cmocka_unit_test(earlier_releases_understand_the_refusal),
 		cmocka_unit_test(an_isolation_ends_no_wait),
 		cmocka_unit_test(an_isolation_ends_no_finding),
 	};

@@ -310,7 +310,7 @@ static void largest_status_is_one_message(void **state)
 	memset(in.status.unchecked, 0xff, PKG_SLOT_BYTES);
 	assert_true(pkg_message_decode(&out, data, (u16)pkg_message_encode(&in, data)));
 	assert_memory_equal(out.status.unfit, in.status.unfit, PKG_SLOT_BYTES);
-	assert_true(pkg_bit_get(out.status.unready, PKG_SLOTS_RELEASED));
+	assert_true(pkg_bit_get(out.status.unready, 300));
 }
 
 int main(void)

@@ -7,8 +7,6 @@
 
 #include <pkg/pkg_roll.h>
 
-#define FIRST_RECORD	157	/* bytes that the first release writes of a record */
-#define FIRST_REPORT	80	/* ... and of a report */
 
 enum { WEB, DB };
 
@@ -254,22 +252,6 @@ static void forgotten_after_an_hour(void **state)
 	assert_true(status(WEB).auto_run);
 }
 
-/* A coordinator of the first release neither reads nor writes what is new. */
-static void with_a_coordinator_of_the_first_release(void **state)
-{
-	world_begin(3, 5);
-	w.leader = 2;
-	w.record_cut = FIRST_RECORD;
-	w.report_cut = FIRST_REPORT;
-	package_add("web")->service[1].fail_fast = true;
-	world_form();
-	web_fails();
-	assert_true(w.node[1].toc);
-	assert_int_equal(w.node[1].halts[WEB], 0);
-	assert_int_equal(status(WEB).node, 2);
-	assert_true(switched_off(WEB, 1));
-}
-
 static void half_of_a_view_without_arbiter_is_not_reset(void **state)
 {
 	two_packages(3);
@@ -395,7 +377,6 @@ int main(void)
 		cmocka_unit_test(last_node_stays_when_a_halt_hangs),
 		cmocka_unit_test(left_over_that_hangs),
 		cmocka_unit_test(forgotten_after_an_hour),
-		cmocka_unit_test(with_a_coordinator_of_the_first_release),
 		cmocka_unit_test(half_of_a_view_without_arbiter_is_not_reset),
 		cmocka_unit_test(nor_while_the_survivor_lacks_the_quorum_server),
 		cmocka_unit_test(nor_without_fresh_answers),

@@ -20,7 +20,7 @@ static bool has_changed(void)
 
 	save();
 	changes = pkg_kept_changes(w.node[1].pkg);
-	digest = pkg_kept_digest_all(&kept);
+	digest = pkg_kept_digest(&kept);
 	assert_true(!digest_before || changes != before || digest == digest_before);
 	return changes != before;
 }
@@ -36,16 +36,16 @@ static void the_file_is_due_after_each_order_and_after_nothing_else(void **state
 	assert_places("2 1");
 	assert_command(DONE, 1, MOVE, .package = "a", .node = 3);
 	assert_false(has_changed());
-	digest = pkg_kept_digest_all(&kept);
+	digest = pkg_kept_digest(&kept);
 	assert_command(DONE, 1, DISABLE, .package = "b", .node = 2);
 	assert_true(has_changed());
-	assert_true(pkg_kept_digest_all(&kept) != digest);
+	assert_true(pkg_kept_digest(&kept) != digest);
 	assert_command(DONE, 1, HALT, .package = "b");
 	assert_true(has_changed());
 	conf->package_count = 1;
 	story_configure();
 	assert_true(has_changed());
-	assert_true(pkg_kept_digest_all(&kept) == digest);
+	assert_true(pkg_kept_digest(&kept) == digest);
 	assert_command(DONE, 1, ENABLE, .package = "a", .manual.maintenance = true);
 	assert_true(has_changed());
 	assert_command(DONE, 1, DISABLE, .package = "a", .manual.maintenance = true);

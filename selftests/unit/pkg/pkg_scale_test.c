@@ -198,7 +198,7 @@ static void status_has_every_slot(void **state)
 
 		pkg_bit_set(in.status.unfit, n, true);
 		length = pkg_message_encode(&in, data);
-		assert_true(n >= PKG_SLOTS_RELEASED || length == 49);
+		assert_true(n >= 300 || length == 49);
 		assert_true(pkg_message_decode(&out, data, (u16)length));
 		assert_memory_equal(in.status.unfit, out.status.unfit, PKG_SLOT_BYTES);
 	}

@@ -5,8 +5,6 @@
 #include <conf/base/conf_tag.h>
 
 #define SECOND		(1000 * MS)
-#define REPORT_WHY	4	/* offsets in the encoded report and record */
-#define RECORD_WHY	2
 
 /* What each node's cmsrvassistd would find. */
 static enum { READS, FAILS, HANGS } disks[NODES + 1];
@@ -405,26 +403,6 @@ static void news_of_another_run_is_ignored(void **state)
 	assert_stays();
 }
 
-static void earlier_releases_get_a_reason_that_they_know(void **state)
-{
-	struct pkg_message message = { PKG_MSG_REPORT, .report.kind = PKG_REPORT_FAILED }, back;
-	struct pkg_record record = { .version = 1, .name = "db" };
-	u8 bytes[PKG_MESSAGE_MAX];
-
-	for (enum pkg_reason why = PKG_WHY_DISKS; why <= PKG_WHY_STORAGE; why++) {
-		enum pkg_reason known = why == PKG_WHY_DISKS ? PKG_WHY_RESOURCE :
-					PKG_WHY_LOST_TRACK;
-
-		message.report.why = record.why = why;
-		assert_true(pkg_message_decode(&back, bytes,
-					       (u16)pkg_message_encode(&message, bytes)));
-		assert_int_equal(back.report.why, why);
-		assert_int_equal(bytes[REPORT_WHY], known);
-		pkg_record_encode(&record, bytes);
-		assert_int_equal(bytes[RECORD_WHY], known);
-	}
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -448,7 +426,6 @@ int main(void)
 		cmocka_unit_test(a_mount_that_an_outage_broke_disables_no_node),
 		cmocka_unit_test(a_start_without_the_array_is_repeated_when_it_returns),
 		cmocka_unit_test(news_of_another_run_is_ignored),
-		cmocka_unit_test(earlier_releases_get_a_reason_that_they_know),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -87,7 +87,6 @@ struct node {
 	u32 prepared_starts;
 	u32 probes, syncs;
 	bool unguarded[PACKAGES];
-	bool released;		/* its status is that of the first release */
 };
 
 struct world {
@@ -120,7 +119,7 @@ struct world {
 	bool syncs_hang;
 	s32 exit_status;	/* of services that end */
 	/* bytes of a record and a report of a release that knows no more; 0: all */
-	u16 record_cut, report_cut;
+	u16 record_cut;
 	/* by node; bit: the package's second service was started there by hand */
 	u32 outside[NODES + 1];
 	u32 probes_hang;	/* bit: node */

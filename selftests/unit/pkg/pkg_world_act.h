@@ -91,10 +91,8 @@ WORLD void do_send(u16 n, const struct pkg_action *a)
 		return;
 	mail = mail_new(MAIL_MESSAGE, a->node);
 	mail->from = n;
-	mail->length = w.report_cut && a->length > w.report_cut ? w.report_cut : a->length;
+	mail->length = a->length;
 	memcpy(mail->data, a->data, a->length);
-	if (w.node[n].released && a->data[1] == 2)
-		mail->data[10] &= 3;	/* the flags of a status */
 }
 
 WORLD void carry_out(u16 n, const struct pkg_action *a)

@@ -9,7 +9,7 @@
 WORLD void assist_up(u16 n)
 {
 	struct pkg_found found[PACKAGES];
-	struct pkg_event event = { .type = PKG_ASSIST_READY, .assist.checks = true };
+	struct pkg_event event = { .type = PKG_ASSIST_READY };
 
 	for (u16 p = 0; p < PACKAGES; p++) {
 		struct truth *truth = &w.node[n].truth[p];

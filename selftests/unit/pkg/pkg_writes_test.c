@@ -167,25 +167,6 @@ static void storage_of_a_needed_package_counts(void **state)
 	}
 }
 
-static void an_earlier_coordinator_does_not_hurry_the_heir(void **state)
-{
-	struct pkg_record record = { .state = PKG_STARTING, .owner = 2, .version = 100, .run = 2,
-				     .name = "db" };
-	u8 data[PKG_RECORD_MAX];
-
-	prepare(CONF_TAG_VG, "vg");
-	world_form();
-	last_words();
-	record.incarnation = w.node[2].incarnation;
-	feed(2, &(struct pkg_event){ PKG_COMMITTED, .committed = {
-		PKG_KEY_FIRST, data, (u16)pkg_record_encode(&record, data) } });
-	world_run(WAIT_NS / 2);
-	assert_int_equal(status_at(2, 0).state, PKG_STARTING);
-	assert_int_equal(w.node[2].starts[0], 0);
-	world_run(WAIT_NS);
-	assert_int_equal(w.node[2].starts[0], 1);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -196,7 +177,6 @@ int main(void)
 		cmocka_unit_test(a_script_may_have_more_storage),
 		cmocka_unit_test(a_run_keeps_storage_that_was_removed),
 		cmocka_unit_test(storage_of_a_needed_package_counts),
-		cmocka_unit_test(an_earlier_coordinator_does_not_hurry_the_heir),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -35,7 +35,7 @@ struct assistd_package;
  * struct assistd - the daemon
  * @cgroup: directory below which each package gets its own
  * @hello: cmcld has said who it is; @ready_due: READY waits for clearing away
- * @takes: what this cmcld understands, ASSIST_TAKES_...
+ * @refused: the release of this cmcld is too old
  * @lvm_socket, @tape_socket: of cmlvmd and cmtaped
  * @storage_timeout_us: of each process for storage; 0: as usual
  * @purge_patience_us: so long READY waits for storage of another incarnation; 0: 10 s
@@ -56,7 +56,7 @@ struct assistd {
 	sd_event_source *client_source;
 	bool hello;
 	bool ready_due;
-	u8 takes;
+	bool refused;
 	int address_fd;
 	int claim_fd[2];
 	sd_event_source *address_timer;

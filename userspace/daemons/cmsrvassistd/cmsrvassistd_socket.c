@@ -24,6 +24,8 @@
 #include <base/base.h>
 #include <base/base_log.h>
 #include <base/base_utf8.h>
+#include <base/version.h>
+#include <bytes/previous_release.h>
 #include <pkg/pkg_detach.h>
 
 #include <stdlib.h>
@@ -78,6 +80,7 @@ static void client_drop(struct assistd *assistd)
 	close(assistd->client_fd);
 	assistd->client_fd = -1;
 	assistd->hello = false;
+	assistd->refused = false;
 	assistd->ready_due = false;
 	unprepare(assistd, NULL);
 	assistd_migrate_cut(NULL);
@@ -89,7 +92,7 @@ void assistd_send(struct assistd *assistd, struct assist_message *message)
 	static u8 out[ASSIST_MESSAGE_MAX];
 	int length;
 
-	if (assistd->client_fd < 0)
+	if (!assistd->hello)
 		return;
 	message->head.t_ns = base_clock_ns();
 	message->head.incarnation = assistd->incarnation;
@@ -148,9 +151,7 @@ void assistd_ready_check(struct assistd *assistd)
 	}
 	memset(&message, 0, sizeof(message));
 	message.head.type = ASSIST_READY;
-	message.head.takes = ASSIST_TAKES_STEPS | ASSIST_TAKES_PREPARE | ASSIST_TAKES_PROBE |
-			     ASSIST_TAKES_STORAGE | ASSIST_TAKES_AMEND |
-			     ASSIST_TAKES_MIGRATE;
+	message.head.takes = PREVIOUS_TAKES_READY;
 	assistd->ready_due = false;
 	assistd_send(assistd, &message);
 	assistd_address_tell_all(assistd);
@@ -209,7 +210,6 @@ static void hello(struct assistd *assistd, const struct assist_message *message)
 		       message->package.cluster);
 	assistd->incarnation = message->head.incarnation;
 	assistd->hello = true;
-	assistd->takes = message->head.takes;
 	assistd->ready_due = false;	/* not before all of them were looked at */
 	for (struct assistd_package *p = assistd->packages; p; p = next) {
 		bool halted = p->phase == ASSISTD_IDLE && p->clean;
@@ -237,6 +237,15 @@ static void hello(struct assistd *assistd, const struct assist_message *message)
 static void dispatch(struct assistd *assistd, const struct assist_message *message,
 		     size_t length)
 {
+	if (assistd->refused)
+		return;
+	/* The connection stays, or that cmcld would come back ten times a second. */
+	if (message->head.type == ASSIST_HELLO && PREVIOUS_TAKES_HELLO & ~message->head.takes) {
+		base_log(BASE_LOG_ERROR, "the running cmcld has release 0.5 or earlier"
+			 BASE_VERSION_TOO_OLD ". Until then it cannot start or halt packages");
+		assistd->refused = true;
+		return;
+	}
 	if (!assistd->hello && message->head.type != ASSIST_HELLO) {
 		base_log(BASE_LOG_ERROR, "cmcld did not say HELLO first: message refused");
 		return;

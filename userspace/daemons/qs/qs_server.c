@@ -243,7 +243,7 @@ static void take_frame(struct client *client, const Tocsin__QsFrame *in)
 		return;
 	if (!in->ping)
 		return;
-	/* Nodes of all releases take a welcome with a problem as "down". */
+	/* A node takes a welcome with a problem as "down". */
 	if (client->state &&
 	    !qs_state_probe(client->server->config.states, client->state, in->probe)) {
 		send_welcome(client);

@@ -136,23 +136,6 @@ enum assist_type {
 	ASSIST_OUTPUT,
 };
 
-/* What HELLO and READY say in @takes: what the other side, when older, would take for a
- * fault. */
-#define ASSIST_TAKES_ADDRESS	1	/* HELLO: messages of this type */
-#define ASSIST_TAKES_STEPS	2	/* READY: other types of steps than the first release */
-#define ASSIST_TAKES_PREPARE	4	/* READY: PREPARE and UNPREPARE */
-/* 8 in READY is taken by release 0.6. */
-#define ASSIST_TAKES_MIGRATE	16	/* READY: MIGRATE */
-#define ASSIST_TAKES_AMEND	128	/* READY: AMEND */
-#define ASSIST_TAKES_STALL	128	/* HELLO: messages of this type */
-#define ASSIST_TAKES_PROBE	64	/* READY: PROBE, GUARD and UNGUARD */
-#define ASSIST_TAKES_STORAGE	32	/* HELLO: STORAGE; READY: CHECK */
-#define ASSIST_TAKES_WRITES	16	/* HELLO: struct assist_writes in STORAGE */
-#define ASSIST_TAKES_GATE	8	/* HELLO: its member gate_ms */
-#define ASSIST_TAKES_COMING	2	/* HELLO: COMING, and PKG_STORAGE_SILENT */
-#define ASSIST_TAKES_OUTPUT	4	/* HELLO: messages of this type */
-#define ASSIST_TAKES_CLOSED	64	/* HELLO: ASSIST_ADDRESS_CLOSED and the states after it */
-
 /* What the text of an OUTPUT is.  These numbers also travel between nodes. */
 enum assist_output {
 	ASSIST_OUTPUT_START,		/* one of the last lines before a step of a start failed */
@@ -203,7 +186,7 @@ enum assist_address_state {
  * @recovers: START, HALT: the package has recovery_policy automatic
  * @sight: STARTED, HALTED: enum pkg_sight
  * @commanded: HALTED: the halt follows a stop that has failed under cmrestartpkg -s
- * @takes: HELLO, READY: ASSIST_TAKES_...
+ * @takes: HELLO, READY: a bit for each thing that the sender understands; previous_release.h
  * @t_ns: CLOCK_BOOTTIME when it was sent
  */
 struct assist_head {
@@ -305,8 +288,6 @@ const char *assist_step_source(const struct assist_package *package, u16 step, u
 const char *assist_step_detail(const struct assist_package *package, u16 at, const char *name);
 /* What belongs to the package. */
 const char *assist_setting(const struct assist_package *package, const char *name);
-/* Are there steps that the first release does not know? */
-bool assist_steps_are_new(const struct assist_package *package);
 
 /**
  * assist_package_fill - what cmsrvassistd needs of a configured package

@@ -75,7 +75,6 @@ static void put_storage(struct out *out, const struct assist_storage *storage)
 	put_text(out, "why", storage->why);
 }
 
-/* An earlier cmcld refuses these words, and is given zeros. */
 static void put_writes(struct out *out, const struct assist_writes *writes)
 {
 	char ms[16];

@@ -12,7 +12,7 @@
 #define ASSIST_ERROR_NONE	"the service printed no error that Tocsin recognizes"
 /*
  * ASSIST_OUTPUT with this number is no line for the journal, but a state: the start waits for a
- * probe that fails as the text says.  The empty text ends it.  Earlier releases ignore the number.
+ * probe that fails as the text says.  The empty text ends it.
  */
 #define ASSIST_OUTPUT_PROBE	0x80
 

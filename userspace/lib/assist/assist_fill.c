@@ -2,6 +2,7 @@
 /* What cmsrvassistd needs to know of a package, out of the configuration. */
 #include "assist.h"
 #include <base/base.h>
+#include <bytes/previous_release.h>
 #include <conf/conf_address.h>
 #include <conf/conf_item.h>
 #include <conf/conf_service.h>
@@ -205,9 +206,7 @@ int assist_hello_fill(struct assist_message *hello, const struct conf *conf,
 	hello->head.type = ASSIST_HELLO;
 	hello->head.node = node;
 	hello->head.incarnation = incarnation;
-	hello->head.takes = ASSIST_TAKES_ADDRESS | ASSIST_TAKES_STORAGE | ASSIST_TAKES_STALL |
-			    ASSIST_TAKES_WRITES | ASSIST_TAKES_COMING | ASSIST_TAKES_OUTPUT |
-			    ASSIST_TAKES_GATE | ASSIST_TAKES_CLOSED;
+	hello->head.takes = PREVIOUS_TAKES_HELLO;
 	hello->package.node = self->name;
 	hello->package.cluster = conf->cluster.name;
 	for (u16 i = 0; i < conf->package_count; i++) {

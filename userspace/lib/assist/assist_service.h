@@ -56,7 +56,7 @@ enum assist_cause {
 	ASSIST_CAUSES,
 };
 
-/* A cause as the status of SERVICE_EXIT. Older releases see neither exit code nor signal. */
+/* A cause as the status of SERVICE_EXIT. It is neither an exit code nor a signal. */
 #define ASSIST_CAUSE_STATUS(cause)	((int)(cause) << 8 | 0x7f)
 
 /* What follows the service's name in a message; NULL: the status is no cause. */

@@ -82,19 +82,3 @@ const char *assist_setting(const struct assist_package *package, const char *nam
 {
 	return detail(package, 0, name);
 }
-
-bool assist_steps_are_new(const struct assist_package *package)
-{
-	static const char *const old[] = { "pre", "external", "run_script", "halt_script",
-					   "address", "service" };
-
-	for (u16 at = 0; at < package->word_count; at++) {
-		bool known = package->word[at][0] != '.' && is_detail(package->word[at]);
-
-		for (size_t i = 0; !known && i < sizeof(old) / sizeof(old[0]); i++)
-			known = value_of(package->word[at], old[i]) != NULL;
-		if (!known)
-			return true;
-	}
-	return false;
-}

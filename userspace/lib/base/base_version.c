@@ -29,7 +29,7 @@ const char *base_version_refusal(const char *who, const char *version,
 		return NULL;
 	if (parse(version, &major, &minor) && strcmp(version, TOCSIN_VERSION_EARLY))
 		base_str_print(name, sizeof(name), "%u.%u", major, minor);
-	base_str_print(text, BASE_VERSION_REFUSAL_MAX, "%s has release %s, which is too old for "
-		       "release " TOCSIN_VERSION "; " BASE_VERSION_ADVICE, who, name);
+	base_str_print(text, BASE_VERSION_REFUSAL_MAX, "%s has release %s" BASE_VERSION_TOO_OLD,
+		       who, name);
 	return text;
 }

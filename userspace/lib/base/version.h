@@ -15,7 +15,10 @@
 
 /* The oldest release whose nodes, quorum servers and modules work with this one. */
 #define TOCSIN_VERSION_OLDEST		"0.6"
-#define BASE_VERSION_ADVICE		"upgrade through release " TOCSIN_VERSION_OLDEST
+/* What follows the name of an older release in a message. */
+#define BASE_VERSION_TOO_OLD \
+	", which is too old for release " TOCSIN_VERSION "; upgrade through release " \
+	TOCSIN_VERSION_OLDEST
 #define BASE_VERSION_REFUSAL_MAX	200
 
 /* Does this release work with a program that calls itself @version? */

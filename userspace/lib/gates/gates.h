@@ -12,7 +12,6 @@
 #define GATES_OWN_DISKS		"/etc/tocsin/own-disks"
 #define GATES_WHY_MAX		200
 #define GATES_SHARED_BYTES	(128 * 1024)
-#define GATES_MODULE_OLD	"its loaded tocsin.ko is too old; reboot it"
 
 struct nl_status;
 

@@ -218,9 +218,7 @@ static void module_ask(char why[GATES_WHY_MAX])
 		return;
 	err = nl_status_get(nl, &status);
 	nl_close(nl);
-	if (!err && !status.isolates)
-		base_str_print(why, GATES_WHY_MAX, GATES_MODULE_OLD);
-	else if (!err && status.obstacle != CORE_OBSTACLE_NETWORK_DISK)
+	if (!err && status.obstacle != CORE_OBSTACLE_NETWORK_DISK)
 		gates_module_explain(&status, why);
 }
 

@@ -38,7 +38,7 @@ enum net_qs_state {
  * @probed_ns: base_clock_ns() when the last successful probe began; 0: never
  * @latency_ns: only of a lock LUN (lock/lock.h), of a read and a write
  * @missed: only of a lock LUN: nodes whose writes are not on it, by id - 1
- * @heard: bit (id - 1): the server heard that node when this one connected; all 0 before 0.5
+ * @heard: bit (id - 1): the server heard that node when this one connected
  * @why: reason when not up
  * @address_down: while up, an address at which it cannot be used, and why; "": none
  * @space: while up, what is left on its disk if that is little; else ""
@@ -105,7 +105,7 @@ int net_qs_send(struct net_qs *qs, const struct member_message *message);
 /* The network is back: connect anew where the server is not up, without any back-off. */
 void net_qs_retry(struct net_qs *qs);
 
-/* Has the server write its state now; success raises probed_ns. One before 0.4 only answers. */
+/* Has the server write its state now; success raises probed_ns. */
 void net_qs_probe(struct net_qs *qs);
 
 /* "up", "down", ... for cmviewcl. */

@@ -99,7 +99,6 @@ struct nl_path_address {
  * nl_peer_set - add a peer, or change the addresses of one
  * @name: of the peer, for messages; may be empty
  * @path: index i is the same network at both ends
- * A module without nl_timing_set() cannot change the number of paths (-EINVAL).
  * Return: 0; -EADDRNOTAVAIL: a local address is not on this node;
  * -EADDRINUSE: another program has the port there.
  */
@@ -109,11 +108,11 @@ int nl_peer_set(struct nl *nl, u16 id, const char *name,
 /* -EBUSY while it is a member of a view. */
 int nl_peer_del(struct nl *nl, u16 id);
 
-/* As core_timing_set(); -EOPNOTSUPP: the module is too old. */
+/* As core_timing_set(). */
 int nl_timing_set(struct nl *nl, u64 interval_ns, u64 timeout_ns);
-/* As core_safety_set(), with TOC_MARGIN. A module that is too old: -EOPNOTSUPP or -EINVAL. */
+/* As core_safety_set(), with TOC_MARGIN. */
 int nl_safety_set(struct nl *nl, u64 timeout_ns, u64 margin_ns);
-/* As core_notes_set(); -EOPNOTSUPP: the module is too old. */
+/* As core_notes_set(). */
 int nl_notes_set(struct nl *nl, u16 id, u16 notes);
 
 /**
@@ -121,14 +120,14 @@ int nl_notes_set(struct nl *nl, u16 id, u16 notes);
  * @rules: its heartbeat port is ignored
  * @disk: the lowest disks that the node needs, named as in /sys/block
  * The first call after the module was loaded may take long: make it before nl_arm().
- * Return: 0; -ENOENT: no such disk; -E2BIG; -EAGAIN: the gates are closed; -EOPNOTSUPP: the
- * module is too old, or this is not the initial network namespace.
+ * Return: 0; -ENOENT: no such disk; -E2BIG; -EAGAIN: the gates are closed; -EOPNOTSUPP: this
+ * is not the initial network namespace.
  */
 int nl_gates_set(struct nl *nl, const struct core_gate_rules *rules, const char *const *disk,
 		 size_t disks);
-/* As core_isolation_set(); -ENOENT: before nl_gates_set(); -EOPNOTSUPP: the module is too old. */
+/* As core_isolation_set(); -ENOENT: before nl_gates_set(). */
 int nl_isolation_set(struct nl *nl, u64 timeout_ns, enum core_isolation_mode mode);
-/* As core_resign(); -EOPNOTSUPP: the module is too old. */
+/* As core_resign(). */
 int nl_resign(struct nl *nl);
 
 /* @warnings: bits of enum tocsin_warning; may be NULL. -EALREADY: armed;
@@ -175,7 +174,6 @@ struct nl_status {
 	struct core_frontier frontier;
 	struct core_view installed;
 	struct core_view accepted;
-	bool isolates;			/* the module knows what follows */
 	struct core_isolation isolation;	/* without .excluded */
 	enum core_obstacle obstacle;	/* to shutting the gates; at most a second old */
 	char obstacle_device[CORE_GATE_NAME_SIZE];

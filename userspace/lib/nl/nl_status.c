@@ -113,7 +113,6 @@ static void isolation_take(const struct nlattr *attr, struct nl_status *status)
 		status->isolation.lease_ns = nl_attr_number(attr);
 		break;
 	case TOCSIN_A_STATUS_OBSTACLE:
-		status->isolates = true;
 		status->obstacle = nl_attr_number(attr);
 		break;
 	case TOCSIN_A_STATUS_OBSTACLE_DEVICE:
@@ -243,8 +242,6 @@ static void counter_take(const struct nlattr *attr, struct nl_stats *stats)
 		break;
 	case TOCSIN_A_STATS_CHECK_LATE_MAX_NS:
 		stats->check_late_max_ns = nl_attr_number(attr);
-		/* For a module of 0.5 or earlier. A newer one sends the recent value next. */
-		stats->check_late_recent_ns = stats->check_late_max_ns;
 		break;
 	case TOCSIN_A_STATS_CHECK_LATE_RECENT_NS:
 		stats->check_late_recent_ns = nl_attr_number(attr);

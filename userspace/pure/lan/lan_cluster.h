@@ -12,9 +12,7 @@
 
 #include "lan.h"
 
-/* Up to release 0.3 a report ends before the routes and ports. */
-#define LAN_REPORT_BYTES_MIN	(1 + 3 * 8 + 3 * 4 + 6 * CONF_INTERFACES_MAX)
-#define LAN_REPORT_BYTES	(LAN_REPORT_BYTES_MIN + 3 * 4 + LAN_NAME_SIZE * CONF_INTERFACES_MAX)
+#define LAN_REPORT_BYTES	(1 + 3 * 8 + 6 * 4 + (6 + LAN_NAME_SIZE) * CONF_INTERFACES_MAX)
 /* Polling intervals for which another node must have a subnet that this one lacks... */
 #define LAN_SETTLE_LOSS		1
 /* ...and the same if it has just got it back: ports of a switch return one by one. */

@@ -32,8 +32,6 @@ static void code_report(struct bytes *b, struct lan_report *report)
 		BYTES_FIELD(b, state->lan[i], 4);
 		bytes_require(b, state->at[i] < CONF_INTERFACES_MAX);
 	}
-	if (!bytes_optional(b, true, LAN_REPORT_BYTES - LAN_REPORT_BYTES_MIN))
-		return;
 	BYTES_FIELD(b, state->routed, 4);
 	BYTES_FIELD(b, state->gateway, 4);
 	BYTES_FIELD(b, state->unrouted, 4);

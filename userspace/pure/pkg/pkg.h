@@ -133,7 +133,6 @@ struct pkg_event {
 		struct {
 			const struct pkg_found *found;
 			u16 count;
-			bool checks;	/* it answers PKG_STORAGE_CHECK */
 		} assist;
 		struct {
 			u16 package;

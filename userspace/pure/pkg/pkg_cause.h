@@ -5,10 +5,7 @@
 
 #include "pkg_types.h"
 
-/*
- * In a record: the package or instance was added to a running cluster. Earlier releases would
- * show a new number as a lost dependency.
- */
+/* In a record: the package or instance was added to a running cluster. */
 #define PKG_WHY_ADDED	PKG_WHY_NONE
 
 /*

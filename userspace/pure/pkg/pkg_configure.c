@@ -100,7 +100,6 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 	}
 	pkg->generation = conf->cluster.generation;
 	pkg->settings_count = conf->package_count;
-	pkg->slots_needed = conf->package_count;
 	for (u16 i = 0; i < conf->package_count; i++) {
 		settings_fill(&pkg->settings[i], &conf->package[i]);
 		items_take(&pkg->settings[i], conf, &conf->package[i]);
@@ -109,8 +108,6 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 							    CONF_STORAGE_DATA);
 		pkg_data_configure(&pkg->settings[i], conf, &conf->package[i]);
 		local_keep(pkg, former_count, &pkg->settings[i]);
-		if (pkg->settings[i].multi)
-			pkg->slots_needed += pkg->settings[i].node_count;
 	}
 	pkg_graph_build(pkg, conf);
 	pkg_queue_configure(pkg);

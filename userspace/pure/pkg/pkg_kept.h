@@ -64,10 +64,8 @@ bool pkg_kept_maintained(const struct pkg_kept *kept, const char *name);
 /* The nodes in standby: bit (id - 1). */
 const u8 *pkg_kept_standby(const struct pkg_kept *kept);
 
-/* Equal on two members if they have saved the same modes of the same packages; never 0. */
+/* Equal on two members if they have saved the same modes, orders and standby; never 0. */
 u64 pkg_kept_digest(const struct pkg_kept *kept);
-/* The same with the orders and the standby, which releases up to 0.3 do not save. */
-u64 pkg_kept_digest_all(const struct pkg_kept *kept);
 
 /* ---- only for the package manager itself ---- */
 

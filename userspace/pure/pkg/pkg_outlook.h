@@ -10,7 +10,7 @@
 
 /* pkg_obstacle.other of PKG_E_NODE_UNABLE.  These numbers travel between nodes. */
 enum pkg_lack {
-	PKG_LACK_UNTOLD,	/* the node or the coordinator runs a release that does not say */
+	PKG_LACK_UNTOLD,	/* the node has given no reason that this release knows */
 	PKG_LACK_NOTHING,	/* in a status: the node can take it, and the coordinator has not */
 	PKG_LACK_PROBES,	/* the same, while not all members have probed its services */
 	PKG_LACK_UNHEARD,	/* the node has joined, and has not reported its state yet */

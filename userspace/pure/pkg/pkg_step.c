@@ -147,9 +147,6 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 	}
 	if (slot->known && record.version <= slot->record.version)
 		return;
-	if (slot->gone_ns && !record.writes)
-		slot->lost = (struct pkg_lost){ slot->record.incarnation, slot->gone_ns,
-						slot->record.owner };
 	if (!slot->known || record.incarnation != slot->record.incarnation)
 		slot->gone_ns = 0;
 	if (!slot->pending)
@@ -330,7 +327,7 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 		break;
 	case PKG_ASSIST_READY:
 		pkg_node_assist_ready(pkg, event);
-		pkg_storage_assist_ready(pkg, event->assist.checks);
+		pkg_storage_assist_ready(pkg);
 		break;
 	case PKG_ASSIST_LOST:
 		pkg_node_assist_lost(pkg);

@@ -246,6 +246,10 @@ static void obstacle_print(struct clconfd_party *party, const struct membership 
 	u64 silent = found->members & clconfd_party_failed(party);
 	char *text = party->obstacle;
 
+	/* A node that is too old may be a member, and its refusal has the advice. */
+	for (unsigned int i = 0; i < party->count; i++)
+		if (party->call[i].error == -EPROTONOSUPPORT)
+			return;
 	if (party->kinds & KINDS_OF_ALL)
 		base_str_print(text, CLCONFD_TEXT_MAX, "%s needs all nodes that stay, because an "
 			       "absent node looks for the cluster at the addresses that it knows; "

@@ -7,6 +7,7 @@
 #include <conf/conf_address.h>
 #include <gates/gates.h>
 #include <ip/nl_route.h>
+#include <bytes/previous_release.h>
 
 static int take_port(const struct nlmsghdr *message, void *ports)
 {
@@ -62,7 +63,7 @@ void clconfd_platform_run(struct ipc_job *job)
 	char said[CLCONFD_SAID_MAX], why[GATES_WHY_MAX];
 
 	gates_obstacle_find(NULL, NULL, why);
-	job->result = utf8_pack("{s:b,s:o,s:b,s:s,s:o,s:o}", "smart_quorum", 1,
+	job->result = utf8_pack("{s:b,s:o,s:b,s:s,s:o,s:o}", PREVIOUS_SMART_QUORUM, 1,
 		"isolation_obstacle", utf8_string(why),
 		"virtual", !clconfd_exec(detect, NULL, 8 * BASE_NS_PER_S, said),
 		"cloud", clconfd_cloud(""),

@@ -6,6 +6,7 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <base/base_pool.h>
+#include <bytes/previous_release.h>
 #include <conf/conf_address.h>
 #include <ip/neighbour.h>
 #include <ip/nl_route.h>
@@ -192,7 +193,7 @@ static void run_probe(struct ipc_job *job)
 	else if (err)
 		ipc_job_fail(job, err, "probe: %s", strerror(-err));
 	else
-		job->result = utf8_pack("{s:O,s:b}", "answers", answers, "routes", 1);
+		job->result = utf8_pack("{s:O,s:b}", "answers", answers, PREVIOUS_ROUTES, 1);
 	json_decref(answers);
 	free(probe);
 }

@@ -6,7 +6,7 @@
 
 #include <systemd/sd-event.h>
 
-#include <net/feature.h>
+#include <bytes/previous_release.h>
 #include <base/base_notify.h>
 #include <base/base_space.h>
 #include <ipc/ipc.h>
@@ -163,18 +163,6 @@ static void handle_status(struct cmcld_server *server, struct ipc_request *reque
 	}
 }
 
-/* A node that could not take over every reservation.  The first release announces no features. */
-static json_t *behind_json(const struct cmcld_snapshot *snapshot)
-{
-	for (u16 i = 0; i < snapshot->conf->cluster.node_count; i++) {
-		const struct cmcld_snapshot_node *node = &snapshot->node[i];
-
-		if (!(node->features & FEATURE_DEVICES) && (node->features || node->connected))
-			return utf8_string(snapshot->conf->cluster.node[i].name);
-	}
-	return json_null();
-}
-
 static json_t *members_json(const struct cmcld_snapshot *snapshot)
 {
 	json_t *names = json_array();
@@ -192,7 +180,7 @@ static void handle_holds(struct cmcld_server *server, struct ipc_request *reques
 {
 	const struct cmcld_snapshot *snapshot = cmcld_snapshot_get(server->config.publisher);
 	json_t *holds = snapshot ? utf8_pack("{s:o,s:o,s:o}", "holds", cmcld_json_holds(snapshot),
-					     "behind", behind_json(snapshot),
+					     PREVIOUS_HOLDS_BEHIND, json_null(),
 					     "members", members_json(snapshot)) : NULL;
 
 	cmcld_snapshot_put(server->config.publisher);

@@ -50,7 +50,6 @@ enum cmcld_node_state {
 struct cmcld_snapshot_node {
 	enum cmcld_node_state state;
 	u64 incarnation;	/* 0: not known */
-	u32 features;		/* net/feature.h; 0 before its first hello */
 	char version[TOCSIN_VERSION_MAX];	/* of its cmcld; "": not known */
 	bool too_old;		/* it is heard, and its version is refused */
 	bool connected;		/* by a session; true for this node */
@@ -137,7 +136,6 @@ struct cmcld_snapshot {
 	bool votes_lack;		/* member_votes_lack() */
 	unsigned int watchdog_s;	/* of the hardware watchdog; 0: none runs */
 	bool assist;
-	bool module_lacks_power;	/* it is of a release without rule 32 */
 	u64 incarnation;
 	u64 late_max_ns;
 	u64 dropped;

@@ -11,7 +11,6 @@
 #include "cmsrvassistd_tell.h"
 
 #include <stdlib.h>
-#include <systemd/sd-daemon.h>
 #include <time.h>
 
 #include <assist/assist_service.h>
@@ -45,11 +44,10 @@ static void owner_keep(void)
 	former = err;
 }
 
-/* Release 0.5 has left the socket with systemd. */
 void assistd_barrier_inherit(const struct assistd *assistd)
 {
 	base_str_print(keeper.path, sizeof(keeper.path), "%s.barriers", assistd->socket_path);
-	owner = sd_listen_fds(true) == 1 ? SD_LISTEN_FDS_START : keeper_inherit(&keeper, KEEPER_S);
+	owner = keeper_inherit(&keeper, KEEPER_S);
 }
 
 static int owner_open(void)

@@ -80,21 +80,13 @@ static bool is_fault(enum assist_address_state state)
 	return state == ASSIST_ADDRESS_MISSING || state == ASSIST_ADDRESS_CONFLICT;
 }
 
-/* A cmcld before 0.6 knows only the faults, and whether they have ended. */
-static void send_state(struct assistd_package *package, u16 index, bool ends_fault)
+static void send_state(struct assistd_package *package, u16 index)
 {
 	enum assist_address_state state = package->address[index].told;
 	struct assist_message message = { .head = {
 		.type = ASSIST_ADDRESS, .slot = package->slot, .run = package->run } };
 	char text[TEXT_MAX];
 
-	if (!(package->assistd->takes & ASSIST_TAKES_ADDRESS))
-		return;
-	if (!(package->assistd->takes & ASSIST_TAKES_CLOSED) && !is_fault(state)) {
-		if (!ends_fault)
-			return;
-		state = ASSIST_ADDRESS_UP;
-	}
 	text_of(package, index, state, text);
 	message.head.number = (s32)state;
 	message.package.name = package->def.name;
@@ -145,7 +137,6 @@ void assistd_address_tell(struct assistd_package *package, u16 index)
 {
 	struct assistd_address *own = &package->address[index];
 	enum assist_address_state state = state_of(package, index);
-	bool ends_fault = is_fault(own->told) && !is_fault(state);
 	char text[TEXT_MAX];
 	u32 sum;
 
@@ -154,13 +145,13 @@ void assistd_address_tell(struct assistd_package *package, u16 index)
 	sum = state == ASSIST_ADDRESS_MISSING ? 0 : bytes_fnv32(0, text, strlen(text));
 	if (state == own->told && sum == own->told_sum)
 		return;
-	if (ends_fault)
+	if (is_fault(own->told) && !is_fault(state))
 		log_recovery(package, index);
 	own->told = state;
 	own->told_sum = sum;
 	memcpy(own->told_rival, own->rival, sizeof(own->rival));
 	log_state(package, index, text);
-	send_state(package, index, ends_fault);
+	send_state(package, index);
 }
 
 void assistd_address_tell_if_present(struct assistd_package *package, u16 index)
@@ -177,7 +168,7 @@ void assistd_address_tell_removal(struct assistd_package *package, u16 index)
 		return;
 	own->told = ASSIST_ADDRESS_UP;
 	own->told_sum = 0;
-	send_state(package, index, false);
+	send_state(package, index);
 }
 
 void assistd_address_tell_all(struct assistd *assistd)
@@ -185,5 +176,5 @@ void assistd_address_tell_all(struct assistd *assistd)
 	for (struct assistd_package *p = assistd->packages; p; p = p->next)
 		for (u16 i = 0; i < p->address_count; i++)
 			if (assistd_address_due(p, i) && p->address[i].told != ASSIST_ADDRESS_UP)
-				send_state(p, i, false);
+				send_state(p, i);
 }

@@ -130,11 +130,9 @@ static void send_report(struct assistd *assistd, const char *name, u32 run, enum
 		.package.name = name, .storage = *report,
 	};
 
-	if (state == PKG_STORAGE_SILENT && !(assistd->takes & ASSIST_TAKES_COMING))
-		message.head.number = PKG_STORAGE_UNKNOWN;
 	if (writes)
 		message.writes = *writes;
-	if (assistd->hello && !assistd->ready_due && assistd->takes & ASSIST_TAKES_STORAGE)
+	if (!assistd->ready_due)
 		assistd_send(assistd, &message);
 }
 
@@ -149,7 +147,7 @@ static u32 peak_update(u32 peak[2], u32 ms, bool new_period)
 	return peak[0] > peak[1] ? peak[0] : peak[1];
 }
 
-static struct assist_writes writes_update(const struct assistd *assistd, struct watch *watch)
+static struct assist_writes writes_update(struct watch *watch)
 {
 	struct assist_writes writes = watch->survey.writes;
 	bool new_period = watch->surveyed_ns >= watch->peak_ns + PEAK_NS;
@@ -158,19 +156,18 @@ static struct assist_writes writes_update(const struct assistd *assistd, struct 
 		watch->peak_ns = watch->surveyed_ns;
 	writes.latency_ms = peak_update(watch->peak_ms, writes.latency_ms, new_period);
 	writes.gate_ms = peak_update(watch->gate_peak_ms, writes.gate_ms, new_period);
-	if (!watch->survey.writes.gate_ms || watch->package->phase != ASSISTD_UP ||
-	    !(assistd->takes & ASSIST_TAKES_GATE))
+	if (!watch->survey.writes.gate_ms || watch->package->phase != ASSISTD_UP)
 		writes.gate_ms = 0;
 	if (writes.reserved || watch->package->phase != ASSISTD_UP)
 		writes.latency_ms = 0;
-	return assistd->takes & ASSIST_TAKES_WRITES ? writes : (struct assist_writes){ 0 };
+	return writes;
 }
 
 /* cmcld needs each round's result while the disks are lost. */
 static void tell(struct assistd *assistd, struct watch *watch, enum pkg_storage state,
 		 const struct assist_storage *report)
 {
-	const struct assist_writes writes = writes_update(assistd, watch);
+	const struct assist_writes writes = writes_update(watch);
 	bool news = strcmp(report->why, watch->told_report.why);
 
 	if (watch->told && state == watch->told_state && !news &&
@@ -181,7 +178,7 @@ static void tell(struct assistd *assistd, struct watch *watch, enum pkg_storage 
 	    (state != PKG_STORAGE_LOST || watch->told_ns == watch->begun_ns))
 		return;
 	/* Otherwise cmcld logs it. */
-	if (news && !(assistd->hello && assistd->takes & ASSIST_TAKES_STORAGE))
+	if (news && !assistd->hello)
 		base_log(report->why[0] ? BASE_LOG_ERROR : BASE_LOG_NOTICE, "package %s: %s",
 			 watch->def->name, report->why[0] ? report->why : "its storage is back");
 	watch->told = true;

@@ -61,7 +61,7 @@ static void tell(struct assistd_package *package, enum assist_stall stalled)
 		.type = ASSIST_STALL, .slot = package->slot, .run = package->run,
 		.number = stalled }, .package.name = package->def.name };
 
-	if ((stalled || package->down.stall->told) && package->assistd->takes & ASSIST_TAKES_STALL)
+	if (stalled || package->down.stall->told)
 		assistd_send(package->assistd, &message);
 	package->down.stall->told = stalled;
 }

@@ -23,8 +23,7 @@ void assistd_output_send(const struct assistd_package *package, unsigned int kin
 
 	base_str_print(text, sizeof(text), "%s", line);
 	base_utf8_line(text);
-	if ((*text || kind == ASSIST_OUTPUT_ERROR || kind == ASSIST_OUTPUT_PROBE) &&
-	    package->assistd->takes & ASSIST_TAKES_OUTPUT)
+	if (*text || kind == ASSIST_OUTPUT_ERROR || kind == ASSIST_OUTPUT_PROBE)
 		assistd_send(package->assistd, &message);
 }
 

@@ -64,7 +64,7 @@ bool assistd_prepare_take(struct assistd_package *package, const struct assist_m
 		assistd_prepare_end(package);
 		return false;
 	}
-	/* The state file has this message, and earlier releases read no PREPARE. */
+	/* The state file has this message, and must have a START. */
 	memcpy(package->message, bytes, sizeof(message->head));
 	package->slot = message->head.slot;
 	return true;

@@ -82,7 +82,7 @@ void assistd_helper_coming_tell(struct assistd_package *package)
 		if (package->service[i].pid && assistd_service_is_rechecked(package, i))
 			message.head.number |= 1 << i;
 	}
-	if (helped && package->assistd->hello && package->assistd->takes & ASSIST_TAKES_COMING)
+	if (helped)
 		assistd_send(package->assistd, &message);
 }
 

@@ -2,7 +2,7 @@
 /*
  * The hold on the device of a file system that is in none of the package's volume groups.
  * cmlvmd decides which hold it gets, and whether the disk is reserved.  Such packages do not
- * depend on cmlvmd: where it does not run, or is of an earlier release, they start without.
+ * depend on cmlvmd: where it does not run, they start without.
  */
 #include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_mount.h"
@@ -32,15 +32,15 @@ static const char *socket_of(const struct assistd_job *job)
 	return job->batch->package->assistd->lvm_socket;
 }
 
-/* A cmlvmd that knows the request refuses it without arguments; one that was killed restarts. */
-static bool is_served(const struct assistd_job *job, const char *op)
+/* Does cmlvmd run? It refuses the request without arguments. One that was killed restarts. */
+static bool is_served(const struct assistd_job *job)
 {
-	struct ipc_call call = { .op = op, .timeout_ns = PROBE_NS };
+	struct ipc_call call = { .op = "hold-device", .timeout_ns = PROBE_NS };
 	json_t *reply = NULL;
 	int err = ipc_call_path(socket_of(job), &call, &reply);
 
 	json_decref(reply);
-	return err != -ENOENT && err != -EOPNOTSUPP;
+	return err != -ENOENT;
 }
 
 /* ---- up ---- */
@@ -59,9 +59,8 @@ static int hold(const struct assistd_job *job, int fd)
 	const char *name = assistd_volume_of(&package->def, job->word).name;
 	u64 retries = assistd_setting(package, "fs_mount_retry_count", 0);
 
-	if (!is_served(job, "hold-device")) {
-		assistd_work_say(fd, "%s gets no hold: cmlvmd does not run, or is of an earlier "
-				 "release", name);
+	if (!is_served(job)) {
+		assistd_work_say(fd, "%s gets no hold: cmlvmd does not run", name);
 		return ASSISTD_EXIT_DONE;
 	}
 	/* The mount would wait for a device that is late, and then use it without a hold. */
@@ -105,14 +104,13 @@ static bool has_holds(const struct assistd_job *job)
 
 static int release(const struct assistd_job *job, int fd)
 {
-	if (!is_served(job, "hold-device") && !has_holds(job))
+	if (!is_served(job) && !has_holds(job))
 		return ASSISTD_EXIT_DONE;
 	return assistd_work_ask(socket_of(job), "release-devices",
 				utf8_pack("{s:s}", "package", job->batch->package->def.name),
 				"release of its devices", fd);
 }
 
-/* With a cmlvmd of an earlier release the hold lasts until the package halts. */
 static int release_one(const struct assistd_job *job, int fd)
 {
 	const struct assistd_package *package = job->batch->package;
@@ -127,7 +125,7 @@ static int release_one(const struct assistd_job *job, int fd)
 			json_array_append_new(keep, utf8_string(assistd_volume_of(kept, at).name));
 	if (!json_array_size(keep))
 		return release(job, fd);
-	return !is_served(job, "release-device") ? ASSISTD_EXIT_DONE :
+	return !is_served(job) ? ASSISTD_EXIT_DONE :
 	       assistd_work_ask(socket_of(job), "release-device", args, name, fd);
 }
 

@@ -355,7 +355,7 @@ static void request_switch(struct work *w, bool enable)
 	if (!enable && pkg_migrates(&w->next) && node == w->next.receiver)
 		return refuse(w, PKG_E_MIGRATING, node);
 	now = node ? !pkg_bit_get(w->next.disabled, (u16)(node - 1)) : w->next.auto_run;
-	/* The halt has failed since the request began, or its sender has an earlier release. */
+	/* The halt has failed since the request began. */
 	if (whole && enable && w->next.state == PKG_HALT_FAILED)
 		return refuse(w, PKG_E_HALT_FAILED, w->next.owner);
 	if (enable && w->next.instance && !w->next.auto_run) {

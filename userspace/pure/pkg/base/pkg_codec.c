@@ -20,7 +20,7 @@ static void code_first(struct bytes *b, struct pkg_record *r)
 {
 	code_format(b);
 	BYTES_FIELD(b, r->state, 1);
-	code_why_released(b, &r->why);
+	BYTES_FIELD(b, r->why, 1);
 	BYTES_FIELD(b, r->halt_reason, 1);
 	BYTES_FIELD(b, r->auto_run, 1);
 	BYTES_FIELD(b, r->owner, 2);
@@ -51,7 +51,7 @@ static void code_placement(struct bytes *b, struct pkg_record *r)
 	u8 flags = (u8)(r->instance | r->order << 1 | r->expired << 3 | r->writes << 4 |
 			r->stayed_down << 7);
 
-	code_why_appended(b, &r->why, r->why < WHY_RELEASED ? 0 : r->why);
+	code_why_appended(b, &r->why);
 	BYTES_FIELD(b, r->home, 2);
 	BYTES_FIELD(b, flags, 1);
 	r->instance = flags & 1;
@@ -104,7 +104,7 @@ static void code_record(struct bytes *b, struct pkg_record *r)
 	PKG_EXTENSION(FIELD_CODE)
 }
 
-/* Trailing zeros are left out, down to a length that earlier releases accept. */
+/* Trailing zeros are left out, down to a length that pkg_record_decode() accepts. */
 int pkg_record_encode(const struct pkg_record *record, u8 *out)
 {
 	struct bytes b = bytes_writer(out, PKG_RECORD_MAX, BYTES_LITTLE);

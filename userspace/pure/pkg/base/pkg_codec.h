@@ -13,10 +13,7 @@
 
 #define FORMAT	1
 
-/*
- * Earlier releases refuse a record whose reason they do not know.  They get
- * a similar one for the later ones, and the true reason is appended.
- */
+/* Releases up to 0.6 write a similar reason for those from here on, and append the true one. */
 #define WHY_RELEASED	19
 
 static_assert(PKG_WHY_FAILBACK + 1 == WHY_RELEASED, "released reasons keep their numbers");
@@ -26,30 +23,11 @@ static inline void code_format(struct bytes *b)
 	bytes_require(b, bytes_number(b, FORMAT, 1) >= FORMAT);
 }
 
-/* An earlier coordinator disables the node after PKG_WHY_LOST_TRACK, and not after the others. */
-static inline enum pkg_reason why_released(enum pkg_reason why)
-{
-	if (why == PKG_WHY_DISKS)
-		return PKG_WHY_RESOURCE;
-	if (why == PKG_WHY_STANDBY || why == PKG_WHY_EVACUATION)
-		return PKG_WHY_NODE_LEAVE;
-	if (why == PKG_WHY_STORAGE)
-		return PKG_WHY_LOST_TRACK;
-	return why < WHY_RELEASED ? why : PKG_WHY_DEPENDENCY;
-}
-
-static inline void code_why_released(struct bytes *b, enum pkg_reason *why)
-{
-	u64 released = bytes_number(b, why_released(*why), 1);
-
-	if (!b->out)
-		*why = (enum pkg_reason)released;
-}
-
 /* The appended reason replaces the other if this release knows it. */
-static inline void code_why_appended(struct bytes *b, enum pkg_reason *why, u64 appended)
+static inline void code_why_appended(struct bytes *b, enum pkg_reason *why)
 {
-	BYTES_FIELD(b, appended, 1);
+	u64 appended = bytes_number(b, 0, 1);
+
 	if (appended >= WHY_RELEASED && appended < PKG_WHY_COUNT)
 		*why = (enum pkg_reason)appended;
 }

@@ -2,8 +2,10 @@
 /* Bytes of messages. */
 #include "pkg_codec.h"
 
-/* Earlier releases read so many bytes of pkg_node_status.unfit. The rest follows its length. */
-#define UNFIT_RELEASED	((PKG_SLOTS_RELEASED + 7) / 8)
+#include <bytes/previous_release.h>
+
+/* So many bytes of pkg_node_status.unfit are always sent. The rest follows its length. */
+#define UNFIT_FIXED	38
 
 static_assert(17 + PKG_SLOT_BYTES <= PKG_MESSAGE_MAX, "a node's status is one message");
 static_assert(33 + PKG_RECORD_MAX <= PKG_MESSAGE_MAX, "an offer is one message");
@@ -25,18 +27,18 @@ static void code_report(struct bytes *b, struct pkg_report *r)
 {
 	bool recovery = r->sight || r->repeats || r->commanded || r->migration.stage ||
 			r->definition;
-	bool appends = r->why >= WHY_RELEASED || r->writes || recovery;
+	bool appends = r->writes || recovery;
 
 	BYTES_FIELD(b, r->kind, 1);
 	BYTES_FIELD(b, r->outcome, 1);
-	code_why_released(b, &r->why);
+	BYTES_FIELD(b, r->why, 1);
 	BYTES_FIELD(b, r->clean, 1);
 	BYTES_FIELD(b, r->slot, 2);
 	BYTES_FIELD(b, r->run, 4);
 	BYTES_FIELD(b, r->incarnation, 8);
 	code_restarts(b, r->restarts);
 	if (bytes_optional(b, true, 1)) {
-		/* Released readers take any bit of this byte for the first. */
+		/* Each of the others implies the first. */
 		r->reset = BYTES_FLAGS(b, &r->reset, &r->stalled, &r->witnessed);
 		BYTES_FIELD(b, r->failing, 4);
 		code_fact(b, &r->fact);
@@ -44,7 +46,7 @@ static void code_report(struct bytes *b, struct pkg_report *r)
 	if (bytes_optional(b, r->flip || appends, 4)) {
 		BYTES_FIELD(b, r->flip, 4);
 		if (bytes_optional(b, appends, 1))
-			code_why_appended(b, &r->why, r->why);
+			code_why_appended(b, &r->why);
 		if (bytes_optional(b, r->writes || recovery, 1))
 			r->writes = (enum pkg_writes)(bytes_number(b, r->writes, 1) & 7);
 		if (bytes_optional(b, recovery, 3)) {
@@ -78,35 +80,25 @@ static void code_request(struct bytes *b, struct pkg_request *r)
 		      (r->slot < PKG_SLOTS || r->op >= PKG_OP_HALT_CLUSTER));
 }
 
-/* Earlier releases refuse a result that they do not know. The true one is appended. */
-static enum pkg_result result_released(enum pkg_result result)
-{
-	if (result == PKG_E_ACTIVE)
-		return PKG_E_RUNNING;
-	if (result == PKG_E_REMAINS)
-		return PKG_E_HALT_FAILED;
-	return result < PKG_E_ACTIVE ? result : PKG_E_NODE_UNABLE;
-}
-
+/* Release 0.6 writes a similar result for a later one, and appends the true one. */
 static void code_reply(struct bytes *b, struct pkg_reply *r)
 {
-	enum pkg_result released = result_released(r->result);
-	bool appends = r->result >= PKG_E_ACTIVE || r->about || r->repeat ||
-		       (r->result == PKG_E_NODE_UNABLE && r->other);
+	bool appends = r->about || r->repeat || (r->result == PKG_E_NODE_UNABLE && r->other);
+	u64 appended = 0;
 
 	BYTES_FIELD(b, r->id, 8);
 	BYTES_FIELD(b, r->answer, 1);
-	BYTES_FIELD(b, released, 1);
+	BYTES_FIELD(b, r->result, 1);
 	BYTES_FIELD(b, r->slot, 2);
 	BYTES_FIELD(b, r->node, 2);
 	BYTES_FIELD(b, r->version, 4);
 	BYTES_FIELD(b, r->run, 4);
-	if (released > PKG_E_CANCELLED || bytes_optional(b, appends, 3))
+	if (r->result > PKG_E_CANCELLED || bytes_optional(b, appends, 3))
 		BYTES_FIELD(b, r->other, 2);
 	if (bytes_optional(b, appends, 1))
-		BYTES_FIELD(b, r->result, 1);
-	if (r->result < PKG_E_ACTIVE || r->result >= PKG_RESULTS)
-		r->result = released;
+		BYTES_FIELD(b, appended, 1);
+	if (appended >= PKG_E_ACTIVE && appended < PKG_RESULTS)
+		r->result = (enum pkg_result)appended;
 	if (bytes_optional(b, r->about || r->repeat, 2))
 		BYTES_FIELD(b, r->about, 2);
 	if (bytes_optional(b, r->repeat, 1))
@@ -135,7 +127,7 @@ static void code_set(struct bytes *b, u8 *set, u16 room)
 		bytes_skip(b, size - room);
 }
 
-/* Earlier releases drop a longer message, so the last packages of a huge cluster may be cut off. */
+/* A message has a largest size, so the last packages of a huge cluster may be cut off. */
 static u16 room_left(const struct bytes *b, size_t reserved)
 {
 	size_t left = b->at + reserved < PKG_MESSAGE_MAX ? PKG_MESSAGE_MAX - b->at - reserved : 0;
@@ -162,17 +154,18 @@ static void code_lacks(struct bytes *b, struct pkg_lacks *l)
 
 static void code_status(struct bytes *b, struct pkg_node_status *s)
 {
-	const u16 room = PKG_SLOT_BYTES - UNFIT_RELEASED;
+	const u16 room = PKG_SLOT_BYTES - UNFIT_FIXED;
 	bool doubts = set_size(b, s->unready, PKG_SLOT_BYTES) ||
 		      set_size(b, s->unchecked, PKG_SLOT_BYTES) ||
 		      s->lacks.node || s->lacks.usual || s->lacks.count;
+	bool previous = PREVIOUS_STATUS_FLAG;
 
 	BYTES_FIELD(b, s->incarnation, 8);
-	BYTES_FLAGS(b, &s->able, &s->leaving, &s->prepares, &s->arbiter_lost, &s->recalls,
-		    &s->probes, &s->inspects, &s->attended);
-	bytes_array(b, s->unfit, UNFIT_RELEASED);
-	if (bytes_optional(b, doubts || set_size(b, s->unfit + UNFIT_RELEASED, room), 1))
-		code_set(b, s->unfit + UNFIT_RELEASED, room);
+	BYTES_FLAGS(b, &s->able, &s->leaving, &previous, &s->arbiter_lost, &s->recalls, &previous,
+		    &previous, &s->attended);
+	bytes_array(b, s->unfit, UNFIT_FIXED);
+	if (bytes_optional(b, doubts || set_size(b, s->unfit + UNFIT_FIXED, room), 1))
+		code_set(b, s->unfit + UNFIT_FIXED, room);
 	if (bytes_optional(b, doubts, 4)) {
 		code_set(b, s->unready, room_left(b, 4));
 		code_set(b, s->unchecked, room_left(b, 2));

@@ -212,7 +212,7 @@ const u8 *pkg_kept_standby(const struct pkg_kept *kept)
 	return kept->file.head.byte + STANDBY_AT;
 }
 
-u64 pkg_kept_digest(const struct pkg_kept *kept)
+static u64 modes_digest(const struct pkg_kept *kept)
 {
 	struct pkg_record r;
 	u64 digest = BYTES_FNV64_BASIS;
@@ -227,9 +227,9 @@ u64 pkg_kept_digest(const struct pkg_kept *kept)
 	return digest | 1;
 }
 
-u64 pkg_kept_digest_all(const struct pkg_kept *kept)
+u64 pkg_kept_digest(const struct pkg_kept *kept)
 {
-	u64 digest = bytes_fnv64(pkg_kept_digest(kept), pkg_kept_standby(kept), PKG_NODE_BYTES);
+	u64 digest = bytes_fnv64(modes_digest(kept), pkg_kept_standby(kept), PKG_NODE_BYTES);
 	u8 barred[PKG_NODE_BYTES];
 	struct pkg_record r;
 

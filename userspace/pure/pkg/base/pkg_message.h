@@ -16,10 +16,7 @@ enum pkg_report_kind {
 	PKG_REPORT_KINDS
 };
 
-/*
- * What the owner says about a run.  @reset, with FAILED: it wants to reset its node.
- * Earlier releases do not read from there on.
- */
+/* What the owner says about a run.  @reset, with FAILED: it wants to reset its node. */
 struct pkg_report {
 	enum pkg_report_kind kind;
 	enum pkg_outcome outcome;
@@ -46,7 +43,7 @@ struct pkg_report {
 #define PKG_LACKS_NAMED	8
 
 /**
- * struct pkg_lacks - why a node is unable or unfit, as enum pkg_lack; all 0 from earlier releases
+ * struct pkg_lacks - why a node is unable or unfit, as enum pkg_lack
  * @node: why it takes no package at all
  * @usual: why it is unfit for the slots that are not among the first @count of @slot
  */
@@ -61,9 +58,6 @@ struct pkg_node_status {
 	u64 incarnation;
 	bool able;
 	bool leaving;
-	bool prepares;			/* it knows PKG_MSG_HINT */
-	bool probes;			/* it sends PKG_MSG_PROBED */
-	bool inspects;			/* it answers PKG_MSG_INSPECT */
 	bool arbiter_lost;		/* it does not reach the quorum server */
 	bool recalls;			/* it has saved records to offer, or a stamp */
 	bool attended;			/* a command waits on this node, and no shutdown */
@@ -86,7 +80,7 @@ struct pkg_request {
 	u16 slot;
 	u16 node;
 	u32 run;		/* HALT: the run whose failed halt was seen, 0: none;
-				 * MOVE: the run that was seen, 0 from earlier releases */
+				 * MOVE: the run that was seen */
 	bool force;
 	bool again;		/* asked before: what it wants may be done already */
 	bool cancel;

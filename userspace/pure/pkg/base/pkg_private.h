@@ -61,7 +61,6 @@ struct pkg_slot {
 	u16 avoid;			/* refused last */
 	u64 avoid_until_ns;
 	struct pkg_heir heir;
-	struct pkg_lost lost;
 	u64 queue_wait_ns;		/* see pkg_writes_queue_set() */
 	u64 heirless_ns;		/* its halt hangs: when no other node could last take it */
 	u64 trapped_ns;			/* since when it starts or halts on a disk that hangs */
@@ -100,7 +99,6 @@ struct pkg {
 	u64 generation;			/* of the configuration */
 	u16 settings_count;
 	u16 slot_count;			/* no slot from here on has been used */
-	u16 slots_needed;		/* by the configuration */
 	u8 capacity_count;
 	u64 round;			/* counts the calls of pkg_decide_all() */
 	struct pkg_ask ask[PKG_ADMIN_MAX];
@@ -108,7 +106,6 @@ struct pkg {
 	u16 reply_to[PKG_ADMIN_MAX];
 	u16 reply_count;
 	bool assist_ready;
-	bool assist_checks;
 	u64 assist_lost_ns;		/* 0: not lost */
 	bool arbiter_lost;
 	bool silent[CORE_NODE_ID_MAX + 1];

@@ -7,7 +7,6 @@
 #include "pkg_writes.h"
 #include <pkg/pkg_kept.h>
 
-#define PKG_SLOTS_RELEASED	300	/* earlier releases know no more */
 #define PKG_SLOT_BYTES		((PKG_SLOTS + 7) / 8)
 /* A record has room to mark the first so many of its disabled nodes as expiring. */
 #define PKG_EXPIRING_MAX	24
@@ -37,7 +36,6 @@ enum pkg_order {
  * @stayed_down: the plan had no place for it after its last halt; see pkg_failback.c
  *
  * pkg_flags.c states which members may be set together.
- * Releases before @fact read and write nothing from there on.
  */
 struct pkg_record {
 	enum pkg_state state;

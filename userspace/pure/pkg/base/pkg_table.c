@@ -52,9 +52,7 @@ struct pkg_settings *pkg_slot_settings(struct pkg *pkg, u16 slot)
 
 u16 pkg_slot_free(const struct pkg *pkg)
 {
-	u16 limit = pkg->slots_needed > PKG_SLOTS_RELEASED ? PKG_SLOTS : PKG_SLOTS_RELEASED;
-
-	for (u16 i = 0; i < limit; i++)
+	for (u16 i = 0; i < PKG_SLOTS; i++)
 		if (!pkg->slot[i].known && !pkg->slot[i].pending)
 			return i;
 	return PKG_NOBODY;

@@ -60,7 +60,7 @@ static const char *why_wait(const struct pkg_record *record)
 	case PKG_WRITES_UNKNOWN:
 		return "it may use storage that the cluster does not check";
 	default:
-		return "a node of an earlier release has not reported its storage";
+		return "its node has not reported its storage";
 	}
 }
 
@@ -120,14 +120,4 @@ bool pkg_writes_delay_release(struct pkg *pkg, const struct pkg_slot *slot,
 		      pkg->full_ns[record->owner] : slot->gone_ns + pkg->takeover_wait_ns;
 
 	return why_wait(record) && is_before(pkg, full_ns + slot->queue_wait_ns);
-}
-
-bool pkg_writes_delay_start(struct pkg *pkg, const struct pkg_slot *slot)
-{
-	const struct pkg_lost *lost = &slot->lost;
-
-	if (!lost->gone_ns || pkg->settings[slot->index].writes == PKG_WRITES_NONE)
-		return false;
-	return is_before(pkg, pkg->safe_incarnation[lost->node] == lost->incarnation ?
-			 pkg->full_ns[lost->node] : lost->gone_ns + pkg->takeover_wait_ns);
 }

@@ -11,20 +11,13 @@
 
 /* Where a run writes; from PKG_WRITES_NONE on, each is less certain.  Part of records. */
 enum pkg_writes {
-	PKG_WRITES_UNSET,	/* an earlier release has written the record or report */
+	PKG_WRITES_UNSET,	/* in a saved record of an earlier release */
 	PKG_WRITES_NONE,
 	PKG_WRITES_RESERVED,
 	PKG_WRITES_UNRESERVED,	/* or not yet seen to be reserved */
 	PKG_WRITES_SHARED,	/* to the storage of a multi-node package */
 	PKG_WRITES_UNKNOWN,
 	PKG_WRITES_UNREPORTED,
-};
-
-/* A lost owner whose package a coordinator of an earlier release has freed.  @gone_ns 0: none */
-struct pkg_lost {
-	u64 incarnation;
-	u64 gone_ns;
-	u16 node;
 };
 
 struct pkg_local;
@@ -35,8 +28,6 @@ struct pkg_slot;
 void pkg_writes_configure(struct pkg *pkg, const struct conf *conf);
 /* Node half: what it reports of its run. */
 enum pkg_writes pkg_writes_here(const struct pkg_local *local);
-/* Node half: must it delay a start that a coordinator of an earlier release has given it? */
-bool pkg_writes_delay_start(struct pkg *pkg, const struct pkg_slot *slot);
 /* Coordinator half: the owner is safe; must the package still wait? */
 bool pkg_writes_delay_release(struct pkg *pkg, const struct pkg_slot *slot,
 			      const struct pkg_record *record);

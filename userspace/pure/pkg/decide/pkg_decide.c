@@ -265,12 +265,10 @@ static bool report_speaks_of(const struct pkg_report *report, const struct pkg_r
 
 static bool counts_take(const struct pkg_report *report, struct pkg_record *next)
 {
-	enum pkg_writes writes = report->writes ?: PKG_WRITES_UNREPORTED;
-
 	if (!memcmp(next->restarts, report->restarts, sizeof(next->restarts)) &&
-	    next->failing == report->failing && next->writes == writes)
+	    next->failing == report->failing && next->writes == report->writes)
 		return false;
-	next->writes = writes;
+	next->writes = report->writes;
 	memcpy(next->restarts, report->restarts, sizeof(next->restarts));
 	next->failing = report->failing;
 	/* The other facts still say why the package runs on this node. */
@@ -347,8 +345,7 @@ static bool owner_alive(struct pkg *pkg, u16 n, struct pkg_record *next)
 	}
 	if (pkg_evacuate_decide(pkg, n, next))
 		return true;
-	/* The owner reports its storage once this release has written the record. */
-	return pkg_tried_decide(pkg, n, next) || !next->writes;
+	return pkg_tried_decide(pkg, n, next);
 }
 
 /*

@@ -29,7 +29,7 @@ static u16 heir_of(const struct pkg *pkg, u16 package, u8 count[CORE_VIEW_MEMBER
 		return 0;
 	position = pkg_set_first(at);
 	node = pkg->view.member[position].id;
-	if (!pkg->node[node].prepares || count[position] == PKG_PREPARED_MAX ||
+	if (count[position] == PKG_PREPARED_MAX ||
 	    pkg_depend_check(pkg, package, node).result != PKG_DONE)
 		return 0;
 	count[position]++;

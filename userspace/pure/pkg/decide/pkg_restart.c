@@ -110,7 +110,7 @@ void pkg_restart_ask_begin(const struct pkg *pkg, struct pkg_ask *ask)
 	r = &pkg->slot[ask->request.slot].record;
 	/* With the run, a request that is repeated restarts the package only once. */
 	ask->request.run = ask->request.run ?: r->run;
-	/* A coordinator of an earlier release sees a move to the owner, and refuses it. */
+	/* A restart is a move to the node where the package runs. */
 	ask->request.node = ask->request.node ?: r->target ?: r->owner;
 	collect(pkg, ask->request.slot, ask->move.slots);
 }

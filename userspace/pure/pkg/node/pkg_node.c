@@ -56,17 +56,13 @@ void pkg_node_reset(struct pkg *pkg, u16 index, enum pkg_reason why)
 	local->told = PKG_REPORT_NONE;
 }
 
-/*
- * A coordinator of an earlier release halts the package instead of an answer, or says
- * nothing.  One that is lost is replaced in less than @until_ns.
- */
-static bool answer_missing(struct pkg *pkg, const struct pkg_record *r,
-			   const struct pkg_local *local)
+/* Has the coordinator failed to answer? One that is lost is replaced before @until_ns. */
+static bool answer_missing(struct pkg *pkg, const struct pkg_local *local)
 {
 	u64 since_ns = local->reset_ns > pkg->view_ns ? local->reset_ns : pkg->view_ns;
 	u64 until_ns = since_ns + 2 * pkg->takeover_wait_ns + PKG_STATUS_WAIT_NS;
 
-	if (pkg->now_ns >= until_ns || (r->state == PKG_HALTING && r->why == local->failure))
+	if (pkg->now_ns >= until_ns)
 		return true;
 	pkg_wake(pkg, until_ns);
 	return false;
@@ -83,10 +79,9 @@ static bool reset_settle(struct pkg *pkg, struct pkg_slot *slot, struct pkg_loca
 		local->reset = false;
 		return false;
 	}
-	if (!answered && !answer_missing(pkg, r, local))
+	if (!answered && !answer_missing(pkg, local))
 		return true;
-	/* Only the first release, which never answers, writes a record without a home. */
-	if ((answered ? pkg_reset_granted(r) : !r->home) && toc(pkg, slot->index, local->failure))
+	if (answered && pkg_reset_granted(r) && toc(pkg, slot->index, local->failure))
 		return true;
 	/* The package is halted instead; without cmsrvassistd the node goes on asking. */
 	local->reset = pkg->toc || blind;
@@ -142,8 +137,8 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 		start_refuse(settings, run);
 		return;
 	}
-	if (!pkg->assist_ready || lacking || pkg_writes_delay_start(pkg, slot) ||
-	    pkg_receive_delays_start(&local->reception) || pkg_queue_delays_start(pkg, slot))
+	if (!pkg->assist_ready || lacking || pkg_receive_delays_start(&local->reception) ||
+	    pkg_queue_delays_start(pkg, slot))
 		return;
 	pkg_run_begin(settings, run, PKG_BUSY_STARTING);
 	local->resumed = pkg_receive_start(&local->reception);
@@ -272,7 +267,7 @@ static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct
 		if (local->failure)
 			return PKG_REPORT_FAILED;
 		if (memcmp(local->restarts, slot->record.restarts, sizeof(local->restarts)) ||
-		    (slot->record.writes && slot->record.writes != pkg_writes_here(local)) ||
+		    slot->record.writes != pkg_writes_here(local) ||
 		    pkg_service_restarting(local) != slot->record.failing ||
 		    definition_is_news(&slot->record, local) ||
 		    local->flip == slot->record.version || local->sending.state.stage)
@@ -298,7 +293,6 @@ void pkg_node_report(const struct pkg *pkg, u16 n, struct pkg_report *report)
 	report->slot = n;
 	report->run = local->run;
 	report->incarnation = pkg->incarnation;
-	/* A coordinator of an earlier release takes a stall for a timeout with fail-fast. */
 	report->stalled = pkg_stalled(&slot->record, local);
 	report->witnessed = report->stalled &&
 			    pkg_storage_move_helps(pkg, &pkg->settings[slot->index]);
@@ -406,9 +400,6 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 	status->incarnation = pkg->incarnation;
 	pkg_lack_fill(pkg, status);
 	status->leaving = pkg->leaving;
-	status->prepares = true;
-	status->probes = true;
-	status->inspects = true;
 	status->attended = pkg->attended;
 	pkg_ready_fill(pkg, status);
 	status->recalls = pkg->detach.recalling;

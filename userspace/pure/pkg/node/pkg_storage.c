@@ -248,7 +248,7 @@ void pkg_storage_halt_failed(struct pkg *pkg, u16 index)
 
 	if (record && record->why == PKG_WHY_DISKS)
 		halt_reset(pkg, index);
-	else if (record && settings->storage && pkg->assist_checks)
+	else if (record && settings->storage)
 		settings->local.inquiry_ns = pkg->now_ns;
 }
 
@@ -310,7 +310,7 @@ void pkg_storage_start_failed(struct pkg *pkg, u16 index)
 	struct pkg_local *local = &settings->local;
 	u16 n = pkg_slot_here(pkg, settings);
 
-	if (!settings->storage || !pkg->assist_checks || !local->start_clean || n == PKG_NOBODY ||
+	if (!settings->storage || !local->start_clean || n == PKG_NOBODY ||
 	    local->start_outcome == PKG_UNABLE)
 		return;
 	if (local->was_silent) {
@@ -335,7 +335,7 @@ static void start_settle(struct pkg *pkg, u16 index)
 
 static bool able(const struct pkg *pkg, const struct pkg_local *local)
 {
-	return pkg->assist_ready && pkg->assist_checks && !pkg->leaving && !pkg->withdraws &&
+	return pkg->assist_ready && !pkg->leaving && !pkg->withdraws &&
 	       !pkg->detach.stage && !(local->unmet & ~UNFIT) && !local->loss.since_ns;
 }
 
@@ -421,9 +421,8 @@ void pkg_storage_message(struct pkg *pkg, u16 from, const struct pkg_message *me
 }
 
 /* A new cmsrvassistd knows of no check, and reports the runs anew. */
-void pkg_storage_assist_ready(struct pkg *pkg, bool checks)
+void pkg_storage_assist_ready(struct pkg *pkg)
 {
-	pkg->assist_checks = checks;
 	for (u16 i = 0; i < pkg->settings_count; i++) {
 		struct pkg_local *local = &pkg->settings[i].local;
 
@@ -431,9 +430,7 @@ void pkg_storage_assist_ready(struct pkg *pkg, bool checks)
 		local->start_failed_ns = 0;
 		local->broken = false;
 		loss_end(pkg, local);
-		local->standby = (struct pkg_standby){
-			.gave_up = checks && local->standby.gave_up,
-		};
+		local->standby = (struct pkg_standby){ .gave_up = local->standby.gave_up };
 	}
 }
 

@@ -45,7 +45,7 @@ struct pkg_standby {
 /* Node half. */
 void pkg_storage_news(struct pkg *pkg, const struct pkg_event *event);
 void pkg_storage_message(struct pkg *pkg, u16 from, const struct pkg_message *message);
-void pkg_storage_assist_ready(struct pkg *pkg, bool checks);
+void pkg_storage_assist_ready(struct pkg *pkg);
 void pkg_storage_settle(struct pkg *pkg);
 /* A start that has failed for lack of the disks becomes a refusal. */
 void pkg_storage_start_failed(struct pkg *pkg, u16 index);

@@ -180,7 +180,6 @@ static bool is_due(struct pkg *pkg, u16 package, bool joined)
 			since_ns = answers->since_ns;
 		until_ns = pkg_answers_deadline_ns(pkg, since_ns, PKG_PROBE_WAIT_NS);
 		if (!incarnation || pkg_bit_get(answers->answered, node - 1) ||
-		    (pkg->node[node].incarnation == incarnation && !pkg->node[node].probes) ||
 		    pkg->now_ns >= until_ns)
 			continue;
 		pkg_wake(pkg, until_ns);

@@ -10,8 +10,8 @@
 #include <pkg/decide/pkg_decide.h>
 
 /*
- * A node that cannot check its disks, such as one of an earlier release, is no witness. One that
- * can, and lacks them, reports that it is unfit well within this time.
+ * A node that cannot check its disks is no witness. One that can, and lacks them,
+ * reports that it is unfit well within this time.
  */
 #define UNWITNESSED_NS	(20 * CORE_NS_PER_S)
 

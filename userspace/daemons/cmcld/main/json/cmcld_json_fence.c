@@ -6,10 +6,9 @@ void cmcld_json_fence_cluster(const struct cmcld_snapshot *snapshot, json_t *clu
 	if (!conf_has_fence_device(snapshot->conf))
 		return;
 	json_object_set_new(cluster, "fencing", utf8_pack(
-		"{s:s, s:b, s:o*}",
+		"{s:s, s:b}",
 		"policy", conf_fence_policy_names[snapshot->conf->cluster.fencing.policy],
-		"arbiter", core_view_by_power(&snapshot->view),
-		"module_too_old", snapshot->module_lacks_power ? json_true() : NULL));
+		"arbiter", core_view_by_power(&snapshot->view)));
 }
 
 static json_t *device_json(u8 index, const char *agent, const struct cmcld_device_status *status)

@@ -29,7 +29,7 @@ struct cmcld_asker {
 /**
  * cmcld_asked_read - @op and @args as they came
  * A preview is asked for with "preview": true in the arguments, or with the operation
- * "preview" {"op", "args"}, which releases without previews refuse.
+ * "preview" {"op", "args"}.
  * Return: 0, or a positive errno with @error; EACCES: his role does not allow it.
  */
 int cmcld_asked_read(struct cmcld_asked *asked, const struct cmcld_job_op *ops,

@@ -351,7 +351,7 @@ void cmcld_job_forward(struct cmcld_job *job, u16 node, const char *op, json_t *
 		json_decref(args);
 		return;
 	}
-	/* Without "as" it is root who asks: earlier releases know nobody else. */
+	/* Without "as" it is root who asks. */
 	if (cmcld_jobs_post_peer(job->jobs, node,
 				 utf8_pack("{s:I, s:s, s:o, s:o*}", "ask", (json_int_t)job->id,
 					   "op", op, "args", args, "as",
@@ -396,7 +396,6 @@ static void peer_asks(struct cmcld_jobs *jobs, u16 peer, json_t *object)
 	struct cmcld_job origin = {
 		.origin_peer = peer,
 		.origin_id = (u64)json_integer_value(json_object_get(object, "ask")),
-		/* One of an earlier release does not say for whom: only root could ask it. */
 		.who = { .root = true, .name = "root" },
 	};
 

@@ -157,7 +157,7 @@ static void tick_thread(struct cmcld_job *job, u64 now_ns)
 		tell_wait(job, step, now_ns);
 }
 
-/* It tells what it waits for itself, unless it is of an older version. */
+/* The peer tells what it waits for itself, unless it hangs. */
 static void tick_peer(struct cmcld_job *job, u64 now_ns)
 {
 	char text[CMCLD_WAITS_TEXT];

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_ops.h"
 
-#include <net/feature.h>
 
 #include "cmcld_guard.h"
 #include "cmcld_ops_attr.h"
@@ -169,54 +168,9 @@ static void op_haltpkg(struct cmcld_job *job, json_t *args)
 	package_op(job, args, CMCLD_OP_HALT_PACKAGE);
 }
 
-static void note_plain_move(struct cmcld_job *job)
-{
-	const struct cmcld_snapshot *snapshot = cmcld_job_snapshot(job);
-
-	for (u16 i = 0; snapshot && i < snapshot->conf->cluster.node_count; i++) {
-		const struct conf_node *node = &snapshot->conf->cluster.node[i];
-
-		if (node->id == snapshot->view.coordinator && node->id != snapshot->self &&
-		    !(snapshot->node[i].features & FEATURE_MOVE))
-			cmcld_job_value(job, "note", utf8_sprintf(
-				"the coordinator, %s, runs an earlier release: a package does not "
-				"go back if its start fails, and its dependents follow only by "
-				"their AUTO_RUN", node->name));
-	}
-	cmcld_job_snapshot_put(job);
-}
-
 static void op_movepkg(struct cmcld_job *job, json_t *args)
 {
-	if (cmcld_job_is_preview(job))
-		note_plain_move(job);
 	package_op(job, args, CMCLD_OP_MOVE_PACKAGE);
-}
-
-/* @all: of each member, since any may become the coordinator; else only of the present one. */
-static bool supported(struct cmcld_job *job, enum feature feature, const char *name, bool all)
-{
-	const struct cmcld_snapshot *snapshot = cmcld_job_snapshot(job);
-	char behind[CONF_NAME_MAX + 1] = "", text[100];
-
-	for (u16 i = 0; snapshot && i < snapshot->conf->cluster.node_count; i++) {
-		const struct conf_node *node = &snapshot->conf->cluster.node[i];
-
-		if (node->id != snapshot->self && !(snapshot->node[i].features & feature) &&
-		    (all ? core_view_find(&snapshot->view, node->id) >= 0 :
-			   node->id == snapshot->view.coordinator))
-			memcpy(behind, node->name, sizeof(behind));
-	}
-	cmcld_job_snapshot_put(job);
-	base_str_print(text, sizeof(text), "the node runs an earlier release, which has no %s; "
-		       "upgrade it first", name);
-	return !*behind || refuse(job, EOPNOTSUPP, text, behind);
-}
-
-static void op_restartpkg(struct cmcld_job *job, json_t *args)
-{
-	if (supported(job, FEATURE_RESTART, "restart of packages", true))
-		package_op(job, args, CMCLD_OP_MOVE_PACKAGE);
 }
 
 static void op_modpkg(struct cmcld_job *job, json_t *args)
@@ -394,8 +348,7 @@ static void op_standby(struct cmcld_job *job, json_t *args)
 		.force = json_is_true(json_object_get(args, "force")),
 	};
 
-	if (!arg_node(job, args, &request.node) ||
-	    !supported(job, FEATURE_STANDBY, "standby", begins))
+	if (!arg_node(job, args, &request.node))
 		return;
 	if (cmcld_job_is_preview(job))
 		cmcld_preview_start(job, args, &request);
@@ -494,9 +447,8 @@ const struct cmcld_job_op cmcld_ops[] = {
 	{ "runpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_runpkg },
 	{ "haltpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_haltpkg },
 	{ "movepkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_movepkg },
-	{ "restartpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_restartpkg },
+	{ "restartpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_movepkg },
 	{ "modpkg", .preview = true, .arg = { ARG_ENABLE, ARG_PACKAGE }, .start = op_modpkg },
-	/* Operations of their own: an older cmcld would ignore a new argument, and act. */
 	{ "maintenance", .preview = true, .arg = { ARG_ENABLE, ARG_PACKAGE }, .start = op_modpkg },
 	{ "runpart", .preview = true, .arg = { ARG_PACKAGE }, .start = op_runpkg },
 	{ "recoverpkg", .arg = { ARG_PACKAGE }, .start = op_haltpkg },

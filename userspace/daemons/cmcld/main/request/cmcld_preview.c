@@ -204,14 +204,6 @@ static json_t *args_for(const struct cmcld_job *job, json_t *args,
 	return utf8_pack("{s:s, s:o}", "op", cmcld_job_op(job), "args", copy);
 }
 
-static void forwarded(struct cmcld_job *job, int code, const char *text)
-{
-	if (code == EOPNOTSUPP)
-		text = "the coordinator of the cluster runs an earlier release, which does not "
-		       "support previews: see cmviewcl for its version";
-	cmcld_job_preview_end(job, code, text);
-}
-
 void cmcld_preview_start(struct cmcld_job *job, json_t *args, const struct cmcld_request *wish)
 {
 	const struct cmcld_snapshot *snapshot = cmcld_job_snapshot(job);
@@ -228,6 +220,6 @@ void cmcld_preview_start(struct cmcld_job *job, json_t *args, const struct cmcld
 		cmcld_job_value(job, "preview", json_true());
 		cmcld_job_value(job, "effects", json_array());
 		cmcld_job_forward(job, coordinator, "preview", args_for(job, args, wish),
-				  forwarded);
+				  cmcld_job_preview_end);
 	}
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_reload.h"
 
+#include <bytes/previous_release.h>
+
 static void taken(struct cmcld_job *job, int code, const char *text)
 {
 	struct cmcld_config *config = cmcld_job_config(job);
@@ -43,16 +45,15 @@ static void hand_over(struct cmcld_job *job, enum cmcld_op op, const json_t *onl
 
 void cmcld_reload(struct cmcld_job *job, json_t *args)
 {
+	static const char *const flags[] = { PREVIOUS_RELOAD_FLAGS };
 	struct cmcld_config *config = cmcld_job_config(job);
 
 	if (!json_is_true(json_object_get(args, "check"))) {
 		hand_over(job, CMCLD_OP_RELOAD, NULL);
 		return;
 	}
-	cmcld_job_value(job, "reads_staged", json_true());
-	cmcld_job_value(job, "closes", json_true());
-	cmcld_job_value(job, "routes", json_true());
-	cmcld_job_value(job, "changes_safety", json_true());
+	for (size_t i = 0; i < sizeof(flags) / sizeof(*flags); i++)
+		cmcld_job_value(job, flags[i], json_true());
 	if (!json_is_true(json_object_get(args, "staged"))) {
 		cmcld_job_end(job, 0, "cmcld loads changes of packages while it runs");
 		return;

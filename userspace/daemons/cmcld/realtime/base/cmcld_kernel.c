@@ -172,7 +172,7 @@ static int attach(struct cmcld_kernel *kernel, const struct cmcld_config *config
 	if (!nl_has_device(kernel->nl))
 		cmcld_log(LOG_WARNING, "There is no /dev/tocsin: a slow request of another "
 			  "netlink family may keep cmcld from renewing the safety lease. Mount "
-			  "a devtmpfs on /dev, or load the tocsin.ko of this version.");
+			  "a devtmpfs on /dev.");
 	err = key_give(kernel, error);
 	return err ? err : peers_set(kernel, config, error);
 }
@@ -280,11 +280,8 @@ int cmcld_kernel_timing(struct cmcld_kernel *kernel, const struct conf *conf)
 
 int cmcld_kernel_safety(struct cmcld_kernel *kernel, const struct conf *conf)
 {
-	int err = answered(kernel, nl_safety_set(asking(kernel), conf->cluster.safety_timeout_ns,
-						 conf->cluster.toc_margin_ns));
-
-	/* The values were checked, so it is an earlier module, which misses the interval. */
-	return err == -EINVAL ? -EOPNOTSUPP : err;
+	return answered(kernel, nl_safety_set(asking(kernel), conf->cluster.safety_timeout_ns,
+					      conf->cluster.toc_margin_ns));
 }
 
 int cmcld_kernel_peer_set(struct cmcld_kernel *kernel, const struct conf *conf, u16 self,

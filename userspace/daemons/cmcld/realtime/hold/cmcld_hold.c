@@ -56,8 +56,7 @@ static void result_print(const struct cmcld *cmcld, const struct hold_action *ac
 		break;
 	case HOLD_E_SILENT:
 		base_str_print(reply->text, size, "%s %s: node %s, the coordinator, does not "
-			       "answer; if it runs an earlier release, which does not support "
-			       "holds, upgrade it", noun, name, node);
+			       "answer", noun, name, node);
 		break;
 	}
 }

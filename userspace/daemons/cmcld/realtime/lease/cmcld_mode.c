@@ -214,9 +214,7 @@ static void obstacle_update(struct cmcld *cmcld, const struct nl_status *status)
 	struct cmcld_mode *own = cmcld->mode;
 	char why[GATES_WHY_MAX] = "";
 
-	if (own->error == -EOPNOTSUPP)
-		base_str_print(why, sizeof(why), GATES_MODULE_OLD);
-	else if (*own->found.gates.obstacle)
+	if (*own->found.gates.obstacle)
 		memcpy(why, own->found.gates.obstacle, sizeof(why));
 	else if (own->error)
 		base_str_print(why, sizeof(why), "tocsin.ko refuses its addresses or disks: %s",

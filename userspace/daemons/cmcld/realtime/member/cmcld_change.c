@@ -22,7 +22,6 @@
 #include "cmcld_runs.h"
 #include "cmcld_subnet.h"
 
-#define KINDS_OF_MODULE	(CONF_STEP_TIMING | CONF_STEP_SAFETY | CONF_STEP_PATHS)
 
 static int __attribute__((format(printf, 3, 4)))
 refuse(char *why, int err, const char *format, ...)
@@ -150,19 +149,6 @@ static int replicas_check(struct cmcld *cmcld, const struct conf *next, bool *ba
 	return 0;
 }
 
-/* A module that takes the present timing again can also change the number of paths. */
-static int module_check(struct cmcld *cmcld, u32 kinds, char *why)
-{
-	int err = kinds ? cmcld_kernel_timing(cmcld->kernel, cmcld->conf) : 0;
-
-	if (!err && kinds & CONF_STEP_SAFETY)
-		err = cmcld_pet_retime(cmcld, cmcld->conf);
-	if (err == -EOPNOTSUPP)
-		return refuse(why, err, "its loaded tocsin.ko is too old to support %s; upgrade "
-			      "the node and reboot it", conf_step_name(kinds));
-	return err ? refuse(why, err, "tocsin.ko: %s", strerror(-err)) : 0;
-}
-
 static u16 removed_nodes(const struct conf *old, const struct conf *next, u16 id[CONF_NODES_MAX])
 {
 	u16 count = 0;
@@ -195,8 +181,6 @@ int cmcld_change_expect(struct cmcld *cmcld, const struct cmcld_request *request
 		err = replicas_check(cmcld, next, barred, why);
 	if (!err && kinds & CONF_STEP_SAFETY)
 		err = cmcld_pet_check(cmcld, next, why);
-	if (!err)
-		err = module_check(cmcld, kinds & KINDS_OF_MODULE, why);
 	if (err)
 		return err;
 	if (request->node_count && cmcld_member_close(cmcld, request->nodes, request->node_count))

@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <net/feature.h>
 #include <member/member_event.h>
 
 #include "cmcld_log.h"
@@ -468,16 +467,6 @@ bool cmcld_nodes_has(struct cmcld *cmcld, u16 id, u32 features)
 	return id == cmcld->self || !node || !(features & ~node->features);
 }
 
-u16 cmcld_nodes_behind(struct cmcld *cmcld, u32 features)
-{
-	const struct core_view *view = cmcld_member_view(cmcld);
-
-	for (u16 i = 0; view && i < view->count; i++)
-		if (!cmcld_nodes_has(cmcld, view->member[i].id, features))
-			return view->member[i].id;
-	return 0;
-}
-
 /* ---- snapshot ---- */
 
 static enum cmcld_node_state state_of(const struct cmcld_snapshot *snapshot,
@@ -513,7 +502,6 @@ void cmcld_nodes_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snap
 		out->state = state_of(snapshot, node, id);
 		out->connected = self || node->connected;
 		out->incarnation = self ? cmcld->incarnation : node->incarnation;
-		out->features = self ? FEATURES_OWN : node->features;
 		out->too_old = node->too_old && node->heard;
 		base_str_print(out->version, sizeof(out->version), "%s", self ? TOCSIN_VERSION :
 			       node->connected || out->too_old ? node->version : "");

@@ -25,15 +25,13 @@ bool cmcld_nodes_has_session(struct cmcld *cmcld, u16 id);
 bool cmcld_nodes_has_left(struct cmcld *cmcld, u16 id);
 /* A node has announced @features (net/feature.h) and its @version. */
 void cmcld_nodes_features(struct cmcld *cmcld, u16 id, u32 features, const char *version);
+bool cmcld_nodes_has(struct cmcld *cmcld, u16 id, u32 features);
 /* A node gets no session, because its @version is too old. */
 void cmcld_nodes_refuse(struct cmcld *cmcld, u16 id, const char *version);
 /* Such a node is heard. */
 bool cmcld_nodes_is_too_old(struct cmcld *cmcld, u16 id);
 /* Such a node is a member, so that this one cannot join. Return: false: none is. */
 bool cmcld_nodes_waits(struct cmcld *cmcld, struct cmcld_wait *wait);
-bool cmcld_nodes_has(struct cmcld *cmcld, u16 id, u32 features);
-/* A member that lacks one of @features; 0: all members have them. */
-u16 cmcld_nodes_behind(struct cmcld *cmcld, u32 features);
 
 /* MEMBER_PEER_* of a heartbeat event. */
 u32 cmcld_nodes_flags(const struct core_event *event);

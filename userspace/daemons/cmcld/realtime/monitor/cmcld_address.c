@@ -116,18 +116,6 @@ static void state_withdraw(struct cmcld *cmcld, struct cmcld_address entry)
 	state_send(cmcld, CMCLD_EVERY_PEER, &entry);
 }
 
-/* A node before 0.6 ignores the later states, and would keep the fault that such a state ends. */
-static void fault_withdraw(struct cmcld *cmcld, const struct cmcld_address *entry)
-{
-	const struct cmcld_address_list *list = &cmcld->addresses->list;
-
-	for (u16 i = 0; entry->state > ASSIST_ADDRESS_CONFLICT && i < list->count; i++)
-		if (list->entry[i].node == entry->node &&
-		    list->entry[i].state <= ASSIST_ADDRESS_CONFLICT &&
-		    conf_address_same(&list->entry[i].address, &entry->address))
-			state_withdraw(cmcld, *entry);
-}
-
 void cmcld_address_news(struct cmcld *cmcld, u16 package, const struct assist_message *news)
 {
 	struct cmcld_address entry = {
@@ -146,7 +134,6 @@ void cmcld_address_news(struct cmcld *cmcld, u16 package, const struct assist_me
 			  cmcld->conf->package[package].name,
 			  cmcld_node_name(cmcld, entry.holder), entry.text, text);
 	}
-	fault_withdraw(cmcld, &entry);
 	list_put(&cmcld->addresses->list, &entry);
 	state_send(cmcld, CMCLD_EVERY_PEER, &entry);
 	cmcld_publish_mark(cmcld);

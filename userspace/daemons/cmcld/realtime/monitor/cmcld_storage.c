@@ -24,9 +24,9 @@ struct wire {
 	char package[CONF_NAME_MAX + 1];
 	u32 run_le;
 	u8 state;
-	u8 latency_ms_le[3];	/* 0 from earlier releases */
+	u8 latency_ms_le[3];
 	struct assist_storage report;
-	u32 gate_ms_le;		/* earlier releases end before it */
+	u32 gate_ms_le;
 };
 
 static_assert(sizeof(struct wire) == 52 + sizeof(struct assist_storage), "no hidden padding");
@@ -136,11 +136,11 @@ void cmcld_storage_greet(struct cmcld *cmcld, u16 peer)
 void cmcld_storage_message(struct cmcld *cmcld, u16 peer, const void *data, size_t size)
 {
 	struct cmcld_storage entry = { .node = peer };
-	struct wire wire = { 0 };
+	struct wire wire;
 
-	if (size < offsetof(struct wire, gate_ms_le))
+	if (size < sizeof(wire))
 		return;
-	memcpy(&wire, data, size < sizeof(wire) ? size : sizeof(wire));
+	memcpy(&wire, data, sizeof(wire));
 	memcpy(entry.package, wire.package, CONF_NAME_MAX);
 	entry.run = le32toh(wire.run_le);
 	entry.state = wire.state;

@@ -78,15 +78,12 @@ static const char *order_send(struct cmcld *cmcld, u16 package, bool cancel)
 	return cmcld_assist_amend(cmcld->assist, &action, cmcld->amend->serial, cancel);
 }
 
-static const char *obstacle_of(const struct cmcld *cmcld, enum pkg_amend_turn turn)
+static const char *obstacle_of(enum pkg_amend_turn turn)
 {
 	if (turn == PKG_AMEND_NOT_UP)
 		return "the package is not running";
 	if (turn == PKG_AMEND_UNWATCHED)
 		return "the package is in maintenance mode, or is being detached";
-	if (!cmcld_assist_amends(cmcld->assist))
-		return "cmsrvassistd is from an earlier release; run systemctl restart "
-		       "tocsin-cmsrvassistd there";
 	return NULL;
 }
 
@@ -95,7 +92,7 @@ static void waiting_look(struct cmcld *cmcld, u16 package, u64 now_ns)
 {
 	struct pkg_obstacle active;
 	enum pkg_amend_turn turn = pkg_amend_turn(cmcld_pkg_library(cmcld), package, &active);
-	const char *why = obstacle_of(cmcld, turn);
+	const char *why = obstacle_of(turn);
 	char text[CMCLD_REPLY_TEXT_MAX];
 
 	if (turn == PKG_AMEND_ACTIVE) {
@@ -168,9 +165,9 @@ static const char *serve(struct cmcld *cmcld, const struct cmcld_request *reques
 		reply->state = "stuck";
 	} else if (turn == PKG_AMEND_NOT_UP) {
 		reply->state = "down";
-	} else if (obstacle_of(cmcld, turn)) {
+	} else if (obstacle_of(turn)) {
 		reply->state = "refused";
-		return obstacle_of(cmcld, turn);
+		return obstacle_of(turn);
 	} else if (request->to && (amend->stage != OVER || cmcld->expected)) {
 		/* A staged configuration may drop the added parts. */
 		reply->state = "later";

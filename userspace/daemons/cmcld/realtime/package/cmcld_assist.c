@@ -11,6 +11,8 @@
 #include <assist/assist_monitor.h>
 #include <assist/assist_partial.h>
 #include <base/base.h>
+#include <base/version.h>
+#include <bytes/previous_release.h>
 
 #include <conf/conf_binary.h>
 
@@ -27,6 +29,7 @@
 enum state {
 	AWAY,
 	HELLO_SENT,
+	REFUSED,	/* its release is too old; the connection is kept until it ends */
 	READY,
 };
 
@@ -37,7 +40,6 @@ struct cmcld_assist {
 	enum state state;
 	bool complained;
 	u32 named;		/* relocatable addresses, by HELLOs of this connection */
-	u8 takes;		/* of the last READY */
 	int refused_timer;
 	u16 refused_count;
 	struct pkg_event refused[CONF_PACKAGES_MAX];	/* to be told soon */
@@ -77,7 +79,7 @@ static bool send_try(struct cmcld_assist *assist)
 {
 	int size;
 
-	if (assist->fd < 0)
+	if (assist->fd < 0 || assist->state == REFUSED)
 		return true;
 	assist->out.head.version = ASSIST_VERSION;
 	assist->out.head.incarnation = assist->config.incarnation;
@@ -116,9 +118,6 @@ static const char *out_fill(struct cmcld_assist *assist, const struct pkg_action
 	assist->out.head.recovers = assist->config.conf->package[action->package].recovery_policy ==
 				    CONF_RECOVERY_AUTOMATIC;
 	assist_steps_omit(&assist->out.package, action->omit);
-	if (!(assist->takes & ASSIST_TAKES_STEPS) && assist_steps_are_new(&assist->out.package))
-		return "cmsrvassistd is from an older release; systemctl restart "
-		       "tocsin-cmsrvassistd";
 	return NULL;
 }
 
@@ -163,7 +162,7 @@ void cmcld_assist_probe(struct cmcld_assist *assist, const struct pkg_action *ac
 		.package = action->package, .run = action->run, .service = PKG_NOBODY } };
 
 	out_begin(assist, ASSIST_PROBE, action);
-	if (assist->takes & ASSIST_TAKES_PROBE && !out_fill(assist, action))
+	if (!out_fill(assist, action))
 		send_out(assist);
 	else
 		answer_soon(assist, &nothing);
@@ -180,7 +179,7 @@ void cmcld_assist_migrate(struct cmcld_assist *assist, const struct pkg_action *
 	out_begin(assist, ASSIST_MIGRATE, action);
 	assist->out.head.service = action->task;
 	assist->out.head.number = action->attempt;
-	if (!variables || !(assist->takes & ASSIST_TAKES_MIGRATE) || out_fill(assist, action))
+	if (!variables || out_fill(assist, action))
 		return answer_soon(assist, &failure);
 	while (*variables && package->variable_count < ASSIST_VARIABLES_MAX)
 		package->variable[package->variable_count++] = *variables++;
@@ -198,14 +197,13 @@ void cmcld_assist_guard(struct cmcld_assist *assist, const struct pkg_action *ac
 {
 	out_begin(assist, action->type == PKG_GUARD ? ASSIST_GUARD : ASSIST_UNGUARD, action);
 	assist->out.package.name = assist->config.conf->package[action->package].name;
-	if (assist->takes & ASSIST_TAKES_PROBE)
-		send_out(assist);
+	send_out(assist);
 }
 
 void cmcld_assist_prepare(struct cmcld_assist *assist, const struct pkg_action *action)
 {
 	out_begin(assist, ASSIST_PREPARE, action);
-	if (assist->takes & ASSIST_TAKES_PREPARE && !out_fill(assist, action))
+	if (!out_fill(assist, action))
 		send_out(assist);
 }
 
@@ -214,8 +212,7 @@ void cmcld_assist_check(struct cmcld_assist *assist, u16 package)
 	const struct pkg_action action = { .package = package };
 
 	out_begin(assist, ASSIST_CHECK, &action);
-	if (assist->state == READY && assist->takes & ASSIST_TAKES_STORAGE &&
-	    !out_fill(assist, &action))
+	if (assist->state == READY && !out_fill(assist, &action))
 		send_out(assist);
 }
 
@@ -224,8 +221,7 @@ void cmcld_assist_unprepare(struct cmcld_assist *assist, const char *name)
 	memset(&assist->out, 0, sizeof(assist->out));
 	assist->out.head.type = ASSIST_UNPREPARE;
 	assist->out.package.name = name;
-	if (assist->takes & ASSIST_TAKES_PREPARE)
-		send_out(assist);
+	send_out(assist);
 }
 
 void cmcld_assist_start(struct cmcld_assist *assist, const struct pkg_action *action)
@@ -281,11 +277,6 @@ const char *cmcld_assist_amend(struct cmcld_assist *assist, const struct pkg_act
 	if (!why)
 		send_out(assist);
 	return why;
-}
-
-bool cmcld_assist_amends(const struct cmcld_assist *assist)
-{
-	return assist->takes & ASSIST_TAKES_AMEND;
 }
 
 void cmcld_assist_monitor(struct cmcld_assist *assist, const char *resource, u32 run,
@@ -348,6 +339,12 @@ static void take_ready(struct cmcld_assist *assist)
 {
 	struct pkg_event event = { .type = PKG_ASSIST_READY };
 
+	if (PREVIOUS_TAKES_READY & ~assist->in.head.takes) {
+		cmcld_log(LOG_ERR, "The running cmsrvassistd has release 0.4 or earlier"
+			  BASE_VERSION_TOO_OLD ". No package can start on this node.");
+		assist->state = REFUSED;
+		return;
+	}
 	if (assist->state == HELLO_SENT &&
 	    assist->named < assist_address_count(assist->config.conf)) {
 		say_hello(assist);
@@ -356,8 +353,6 @@ static void take_ready(struct cmcld_assist *assist)
 	event.assist.found = assist->found;
 	event.assist.count = assist->found_count;
 	assist->state = READY;
-	assist->takes = assist->in.head.takes;
-	event.assist.checks = assist->takes & ASSIST_TAKES_STORAGE;
 	assist->complained = false;
 	cmcld_log(LOG_INFO, "Connected to cmsrvassistd; it runs %u packages on this node",
 		  assist->found_count);
@@ -435,7 +430,8 @@ static void on_readable(void *arg, u32 events)
 			disconnect(assist, why);
 			return;
 		}
-		take(assist);
+		if (assist->state != REFUSED)
+			take(assist);
 	}
 }
 
@@ -510,7 +506,7 @@ static void deletions_tell(struct cmcld_assist *assist, const struct conf *next)
 {
 	const struct conf *conf = assist->config.conf;
 
-	for (u16 i = 0; assist->takes & ASSIST_TAKES_PREPARE && i < conf->package_count; i++) {
+	for (u16 i = 0; i < conf->package_count; i++) {
 		const char *name = conf->package[i].name;
 
 		if ((i < next->package_count && !strcmp(next->package[i].name, name)) ||

@@ -68,8 +68,6 @@ void cmcld_assist_monitor(struct cmcld_assist *assist, const char *resource, u32
 			  const char *cmd, u64 halt_timeout_ns);
 
 bool cmcld_assist_connected(const struct cmcld_assist *assist);
-/* Does cmsrvassistd know ASSIST_AMEND? */
-bool cmcld_assist_amends(const struct cmcld_assist *assist);
 
 /* Refuse to start these packages until a change is decided; NULL: none. */
 void cmcld_assist_bar(struct cmcld_assist *assist, const bool barred[CONF_PACKAGES_MAX]);

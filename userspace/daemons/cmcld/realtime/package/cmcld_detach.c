@@ -5,7 +5,6 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <net/feature.h>
 #include <pkg/pkg_detach.h>
 
 #include "cmcld_held.h"
@@ -239,13 +238,6 @@ static bool refuse_hold(struct cmcld *cmcld, u64 id, const struct hold_thing *th
 
 bool cmcld_detach_request(struct cmcld *cmcld, const struct cmcld_request *request)
 {
-	u16 behind = 0;
-
-	if (request->op == CMCLD_OP_DETACH || request->manual.maintenance || request->manual.omit)
-		behind = cmcld_nodes_behind(cmcld, FEATURE_MAINTENANCE);
-	if (behind)
-		return answer(cmcld, request->id, EOPNOTSUPP, "node %s runs an older version of "
-			      "Tocsin; upgrade it first", cmcld_node_name(cmcld, behind));
 	if (request->op == CMCLD_OP_DETACH)
 		return begin(cmcld, request->id);
 	if (request->op == CMCLD_OP_RELEASE)

@@ -20,7 +20,7 @@ void cmcld_detach_message(struct cmcld *cmcld, u16 from, const void *data, size_
 /**
  * cmcld_detach_request - look at a request before anybody else
  * Return: true if it is dealt with, and gets its answer from here: CMCLD_OP_DETACH, and
- * requests that must be refused because of detached packages or of a member's version.
+ * requests that must be refused because of detached packages.
  */
 bool cmcld_detach_request(struct cmcld *cmcld, const struct cmcld_request *request);
 void cmcld_detach_cancel(struct cmcld *cmcld, u64 id);

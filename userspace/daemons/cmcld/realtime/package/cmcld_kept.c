@@ -3,11 +3,9 @@
 
 #include <endian.h>
 #include <stdlib.h>
-#include <net/feature.h>
 
 #include "cmcld_log.h"
 #include "cmcld_member.h"
-#include "cmcld_nodes.h"
 #include "cmcld_pkg.h"
 #include "cmcld_saver.h"
 #include "cmcld_tables.h"
@@ -29,7 +27,7 @@ struct cmcld_kept {
 	bool failing;
 	u64 written_ns;
 	u64 changes;
-	u64 digest, digest_all;
+	u64 digest;
 	u64 confirmed[CORE_NODE_ID_MAX + 1];
 	struct pkg_kept records;
 	u16 detached_count;
@@ -68,7 +66,6 @@ bool cmcld_kept_save(struct cmcld *cmcld)
 	kept->file[KEPT].size = size;
 	detached_derive(kept);
 	kept->digest = pkg_kept_digest(&kept->records);
-	kept->digest_all = pkg_kept_digest_all(&kept->records);
 	kept->written_ns = base_clock_ns();
 	kept->changes = pkg_kept_changes(pkg);
 	cmcld_saver_write(kept->saver, kept->file, FILES);
@@ -81,12 +78,6 @@ u64 cmcld_kept_digest(const struct cmcld *cmcld, u64 incarnation)
 }
 
 /* ---- what the other members have saved: a digest of 0 asks, any other answers ---- */
-
-static u64 digest_for(struct cmcld *cmcld, u16 node)
-{
-	return cmcld_nodes_has(cmcld, node, FEATURE_STANDBY) ? cmcld->kept->digest_all :
-							       cmcld->kept->digest;
-}
 
 static void send_digest(struct cmcld *cmcld, u16 node, u64 digest)
 {
@@ -105,7 +96,7 @@ void cmcld_kept_message(struct cmcld *cmcld, u16 from, const void *data, size_t 
 	if (digest_le)
 		cmcld->kept->confirmed[from] = le64toh(digest_le);
 	else if (cmcld_kept_save(cmcld))
-		send_digest(cmcld, from, digest_for(cmcld, from));
+		send_digest(cmcld, from, cmcld->kept->digest);
 }
 
 void cmcld_kept_ask_anew(struct cmcld *cmcld)
@@ -126,8 +117,7 @@ u16 cmcld_kept_lacking(struct cmcld *cmcld)
 	for (u16 i = 0; view && i < view->count; i++) {
 		u16 node = view->member[i].id;
 
-		if (node == cmcld->self || !cmcld_nodes_has(cmcld, node, FEATURE_KEPT) ||
-		    cmcld->kept->confirmed[node] == digest_for(cmcld, node))
+		if (node == cmcld->self || cmcld->kept->confirmed[node] == cmcld->kept->digest)
 			continue;
 		send_digest(cmcld, node, 0);
 		lacking = node;

@@ -15,8 +15,8 @@
 #include "cmcld_why_recovery.h"
 
 #define KEPT_MAX	32
-/* Earlier releases send and read so many bytes of a text. */
-#define TEXT_RELEASED	199
+/* So many bytes of a text are always sent, and the rest only if it is used. */
+#define TEXT_FIXED	199
 
 struct line {
 	u16 node;
@@ -32,14 +32,14 @@ static struct cmcld_errors errors;
 
 static void code_line(struct bytes *b, struct line *line)
 {
-	const size_t rest = sizeof(line->text) - 1 - TEXT_RELEASED;
+	const size_t rest = sizeof(line->text) - 1 - TEXT_FIXED;
 
 	BYTES_FIELD(b, line->kind, 1);
 	BYTES_FIELD(b, line->run, 4);
 	bytes_array(b, line->package, sizeof(line->package) - 1);
-	bytes_array(b, line->text, TEXT_RELEASED);
-	if (bytes_optional(b, line->text[TEXT_RELEASED], rest))
-		bytes_array(b, line->text + TEXT_RELEASED, rest);
+	bytes_array(b, line->text, TEXT_FIXED);
+	if (bytes_optional(b, line->text[TEXT_FIXED], rest))
+		bytes_array(b, line->text + TEXT_FIXED, rest);
 }
 
 void cmcld_output_message(struct cmcld *cmcld, u16 from, const void *data, size_t size)

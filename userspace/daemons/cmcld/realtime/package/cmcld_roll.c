@@ -4,11 +4,9 @@
 #include <stdlib.h>
 
 #include <bytes/bytes.h>
-#include <net/feature.h>
 #include <pkg/pkg_roll.h>
 
 #include "cmcld_member.h"
-#include "cmcld_nodes.h"
 #include "cmcld_pkg.h"
 #include "cmcld_power.h"
 
@@ -29,24 +27,14 @@ static void message_send(struct cmcld *cmcld, u16 to, u8 kind, u64 number)
 	cmcld_session_send(cmcld->session, to, NET_SESSION_ROLL, bytes, sizeof(bytes));
 }
 
-/* A connected member of an earlier release cannot answer, so this node's answer counts for it. */
-static void answer_give(struct cmcld *cmcld, const struct core_view *view, u16 to,
-			enum pkg_roll_answer answer)
+static void answer_give(struct cmcld *cmcld, u16 to, enum pkg_roll_answer answer)
 {
 	u64 number = cmcld->rolls[to].number;
 
-	if (to != cmcld->self) {
+	if (to == cmcld->self)
+		pkg_roll_take(cmcld_pkg_library(cmcld), number, to, answer);
+	else
 		message_send(cmcld, to, answer, number);
-		return;
-	}
-	for (u16 i = 0; i < view->count; i++) {
-		u16 id = view->member[i].id;
-
-		if (id == cmcld->self ||
-		    (!cmcld_nodes_has(cmcld, id, FEATURE_ROLL) &&
-		     cmcld_nodes_has_session(cmcld, id)))
-			pkg_roll_take(cmcld_pkg_library(cmcld), number, id, answer);
-	}
 }
 
 static void question_take(struct cmcld *cmcld, u16 from, u64 number)
@@ -56,10 +44,10 @@ static void question_take(struct cmcld *cmcld, u16 from, u64 number)
 	if (!view || cmcld_member_left(cmcld))
 		return;
 	cmcld->rolls[from] = (struct cmcld_roll){ .number = number };
-	answer_give(cmcld, view, from, PKG_ROLL_PRESENT);
+	answer_give(cmcld, from, PKG_ROLL_PRESENT);
 	if (core_view_by_power(view) &&
 	    cmcld_power_works(cmcld, view->member[view->member[0].id == cmcld->self].id))
-		answer_give(cmcld, view, from, PKG_ROLL_ARBITER);
+		answer_give(cmcld, from, PKG_ROLL_ARBITER);
 	if (!core_view_arbiter(view) || view->count % 2)
 		return;
 	cmcld->rolls[from].asked_ns = base_clock_ns();
@@ -83,7 +71,7 @@ void cmcld_roll_probed(struct cmcld *cmcld)
 		if (!roll->asked_ns || cmcld->qs.probed_ns < roll->asked_ns)
 			continue;
 		roll->asked_ns = 0;
-		answer_give(cmcld, view, id, PKG_ROLL_ARBITER);
+		answer_give(cmcld, id, PKG_ROLL_ARBITER);
 		own |= id == cmcld->self;
 	}
 	if (own)

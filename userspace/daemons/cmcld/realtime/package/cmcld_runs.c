@@ -89,7 +89,7 @@ static u16 run_find(struct cmcld *cmcld, u16 package, struct conf_outline *outli
 	return run ? cmcld->self : status.node;
 }
 
-/* Each node checks the runs of the others, too: their node may be lost, or of an older release. */
+/* Each node checks the runs of the others, too: their node may be lost. */
 static int claims_check(struct cmcld *cmcld, bool *barred, char *why)
 {
 	struct conf_claims *claims = &cmcld->runs->claims;

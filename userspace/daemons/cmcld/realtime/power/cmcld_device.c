@@ -29,7 +29,7 @@ void cmcld_device_tell(struct cmcld *cmcld, const struct cmcld_target *target)
 	};
 
 	/* The device that a request would try first. */
-	for (u8 i = count; i-- && cmcld->power->has_rule; ) {
+	for (u8 i = count; i--; ) {
 		const struct cmcld_device_status *status = &target->device[i].status;
 
 		if (status->stop_ns && (status->state == CMCLD_DEVICE_UP || !event.device.stop_ns))

@@ -2,7 +2,6 @@
 /* Keeps a target for each other node, and carries the orders for their devices. */
 #include "cmcld_power.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
 #include <unistd.h>
@@ -270,7 +269,6 @@ void cmcld_power_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snap
 {
 	const struct conf_cluster *cluster = &cmcld->conf->cluster;
 
-	snapshot->module_lacks_power = !cmcld->power->has_rule;
 	for (u16 i = 0; i < cluster->node_count; i++) {
 		const struct cmcld_target *target = target_find(cmcld, cluster->node[i].id);
 		struct cmcld_fenced *fenced = &snapshot->node[i].fenced;
@@ -348,20 +346,6 @@ void cmcld_power_configure(struct cmcld *cmcld)
 	timer_set(cmcld);
 }
 
-/* A module of release 0.5 may stay loaded after an upgrade. */
-static bool module_has_rule(void)
-{
-	unsigned int major, minor;
-	char *version;
-	bool old;
-
-	if (base_file_read("/sys/module/tocsin/version", 64, &version) < 0)
-		return true;
-	old = sscanf(version, "%u.%u", &major, &minor) == 2 && !major && minor < 6;
-	free(version);
-	return !old;
-}
-
 int cmcld_power_create(struct cmcld *cmcld, const char *socket)
 {
 	struct cmcld_power *power = calloc(1, sizeof(*power));
@@ -370,7 +354,6 @@ int cmcld_power_create(struct cmcld *cmcld, const char *socket)
 		return -ENOMEM;
 	cmcld->power = power;
 	power->socket = socket;
-	power->has_rule = module_has_rule();
 	power->orders = epoll_create1(EPOLL_CLOEXEC);
 	if (power->orders < 0)
 		return -errno;

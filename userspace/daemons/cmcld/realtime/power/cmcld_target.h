@@ -65,11 +65,10 @@ struct cmcld_target {
 	struct cmcld_device device[CONF_FENCE_DEVICES_MAX];
 };
 
-/* @orders: an epoll descriptor for those under way. @has_rule: the kernel module has rule 32. */
+/* @orders: an epoll descriptor for those under way. */
 struct cmcld_power {
 	const char *socket;
 	int timer, orders;
-	bool has_rule;
 	struct cmcld_target target[CONF_NODES_MAX];
 };
 
