@@ -469,6 +469,18 @@ static void first_message_looks_back_one_minute(void **state)
 	assert_non_null(base_json_find(last("takeovers"), "package", "web"));
 }
 
+/* Without them a sender of 0.6 would begin a new book, or take new incidents for told. */
+static void book_has_what_release_0_6_tests(void **state)
+{
+	json_decref(book);
+	book = alert_book_new("1");
+	assert_true(json_is_object(json_object_get(book, "takeovers")));
+	assert_null(json_object_get(book, "places"));
+	pass(1);
+	assert_true(json_is_object(json_object_get(book, "incidents")));
+	assert_non_null(json_object_get(json_object_get(book, "places"), "*"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -488,6 +500,7 @@ int main(void)
 		TEST(two_outages_are_two_messages),
 		TEST(outage_is_resolved_only_by_a_start),
 		TEST(first_message_looks_back_one_minute),
+		TEST(book_has_what_release_0_6_tests),
 		TEST(clock_is_set_back),
 		TEST(failed_delivery_is_repeated_for_a_while),
 		TEST(text_of_scripts_stays_text),

@@ -8,7 +8,7 @@
  *	epoch, serial		order two books
  *	incidents		by id: those that were told, with the packages that were down then
  *	since			incidents that ended before this time are no news
- *	places, takeovers	constants that a sender of release 0.6 tests
+ *	places, takeovers	constants; see <bytes/previous_release.h>
  *	told			by key: the problems that were told and have not gone
  *	history			by key: when it was told in the last hour
  *	outbox			message, to, and for each channel that is still due: tries, next,

@@ -2,6 +2,8 @@
 /* The book: how often things were told, and what waits for its delivery. */
 #include "alert_private.h"
 
+#include <bytes/previous_release.h>
+
 #define VERSION		1
 #define HISTORY_S	3600
 /* The book travels in one request. */
@@ -14,8 +16,8 @@ static const unsigned int retry_s[] = { 10, 30, 60, 300, 900, 1800, 3600 };
 json_t *alert_book_new(const char *cluster_id)
 {
 	return utf8_pack("{s:i, s:s, s:i, s:i, s:{}, s:{}, s:{}, s:[]}", "version", VERSION,
-			 "cluster", cluster_id, "epoch", 0, "serial", 0, "takeovers", "told",
-			 "history", "outbox");
+			 "cluster", cluster_id, "epoch", 0, "serial", 0, PREVIOUS_BOOK_TAKEOVERS,
+			 "told", "history", "outbox");
 }
 
 bool alert_book_fits(const json_t *book, const char *cluster_id)

@@ -2,6 +2,8 @@
 /* Which incidents of the record are news, and which takeovers they have. */
 #include "alert_private.h"
 
+#include <bytes/previous_release.h>
+
 #define US_PER_S	1000000
 /* A new book looks back so far: the cluster may have had no sender yet. */
 #define FRESH_S		60
@@ -76,7 +78,7 @@ static void begin(json_t *book, const struct alert_look *look)
 {
 	json_object_set_new(book, "incidents", json_object());
 	json_object_set_new(book, "since", json_integer(look->now - FRESH_S));
-	json_object_set_new(book, "places", utf8_pack("{s:{}}", "*"));
+	json_object_set_new(book, PREVIOUS_BOOK_PLACES, utf8_pack("{s:{}}", "*"));
 }
 
 static void prune(json_t *book, const struct alert_look *look)

@@ -30,4 +30,8 @@
 #define PREVIOUS_SMART_QUORUM		"smart_quorum"
 #define PREVIOUS_ROUTES			"routes"
 
+/* In the book of alerts: an empty object, and one with the member "*" once there are incidents. */
+#define PREVIOUS_BOOK_TAKEOVERS		"takeovers"
+#define PREVIOUS_BOOK_PLACES		"places"
+
 #endif
