@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/incident/*.c lib/log/event_line.c lib/base/base_text.c lib/base/*json*.c
+// rooms: lib/incident/*.c lib/log/event_line.c lib/base/base_[ts]e*.c lib/base/*json*.c
 // libs: -ljansson
 /* Any text as a spool, or as the stored record of incidents. */
 #include <stdlib.h>
