@@ -10,6 +10,7 @@
 #include <log/spool.h>
 
 #include "cmclconfd_archive.h"
+#include "cmclconfd_events.h"
 #include "cmclconfd_record.h"
 #include "cmclconfd_store.h"
 #include "cmexecd.h"
@@ -154,6 +155,19 @@ static void spool_print(const char *path)
 	record_print(record);
 }
 
+/* Release 0.1 has written its events as plain lines, which no release makes incidents of. */
+static void journal_print(const char *path)
+{
+	json_t *record = json_object(), *answer;
+
+	MUST(!clconfd_journal_read("var/log/journal", json_pack("{s:b}", "lines", true), &answer));
+	printf("lines: %zu, ", json_array_size(json_object_get(answer, "events")));
+	MUST(!clconfd_journal_read("var/log/journal", json_object(), &answer));
+	printf("events: %zu\n", json_array_size(json_object_get(answer, "events")));
+	incident_import(record, json_object_get(answer, "events"));
+	record_print(record);
+}
+
 static void alerts_print(const char *path)
 {
 	json_t *book = json_load_file(path, 0, NULL), *entry;
@@ -184,5 +198,6 @@ const struct stored_reader stored_cmclconfd[] = {
 	{ STATE "/history/*", history_print },
 	{ STATE "/incidents", incidents_print },
 	{ STATE "/rolling", rolling_print },
+	{ "var/log/journal/system.journal", journal_print },
 	{ NULL },
 };
