@@ -44,7 +44,7 @@ static bool probe_due(const struct qs_states *states, const struct qs_state *sta
 {
 	u64 age_ns = base_clock_ns() - state->written_ns;
 
-	/* A file of the former kind, or with a damaged slot, is written before it is needed. */
+	/* A file of 0.1 (STORED), or with a damaged slot, is written before it is needed. */
 	if (!state->record.whole || !state->written_ns || age_ns >= PROBE_NS_MAX)
 		return true;
 	return age_ns >= PROBE_NS_MIN + state->write_ns * (states->count - 1) * PROBE_SHARE;

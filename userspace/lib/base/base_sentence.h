@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Facts that releases up to 0.6 gave only as a sentence, in their journals, records of incidents
- * and answers. These functions read the id that programs write now, and else that sentence.
+ * Facts that releases up to 0.6 gave only as a sentence: in their answers, and in their journals
+ * and records of incidents (STORED). These functions read the id that programs write now, and else
+ * that sentence.
  */
 #ifndef TOCSIN_BASE_SENTENCE_H
 #define TOCSIN_BASE_SENTENCE_H

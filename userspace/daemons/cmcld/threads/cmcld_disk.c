@@ -65,8 +65,8 @@ ssize_t cmcld_disk_read(const char *path, char **out)
 }
 
 /*
- * What a vote needs is there before it is asked for, and a file of the former kind is taken
- * over.  One that cannot be read is left for whoever looks into it.
+ * What a vote needs is there before it is asked for, and a file of the former kind (STORED) is
+ * taken over.  One that cannot be read is left for whoever looks into it.
  */
 static int reserve(struct cmcld_disk *disk)
 {

@@ -133,7 +133,7 @@ static bool record_sound(const struct pkg_record *r)
 	return r->name[0] && !r->name[CONF_NAME_MAX];
 }
 
-/* Missing fields are zero, and those of a later release are ignored. */
+/* Missing fields are zero (STORED), and those of a later release are ignored. */
 bool pkg_record_decode(struct pkg_record *record, const u8 *data, u16 length)
 {
 	u8 padded[PKG_RECORD_MAX] = { 0 };

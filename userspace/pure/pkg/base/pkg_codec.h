@@ -13,7 +13,7 @@
 
 #define FORMAT	1
 
-/* Releases up to 0.6 write a similar reason for those from here on, and append the true one. */
+/* STORED: releases up to 0.6 write a similar reason from here on, and append the true one. */
 #define WHY_RELEASED	19
 
 static_assert(PKG_WHY_FAILBACK + 1 == WHY_RELEASED, "released reasons keep their numbers");

@@ -158,7 +158,7 @@ static bool adopt(struct pkg *pkg, enum pkg_pass pass, struct pkg_record next)
 	if (!settings || !pkg_recall_revive(pkg, &next) ||
 	    (next.instance ? settings->instance[next.home] : settings->slot) != PKG_NOBODY)
 		return true;
-	/* Its node would have offered the record in the first pass. */
+	/* STORED: of the file "detached". Its node would have offered it in the first pass. */
 	if (pass == PKG_PASS_UNSTAMPED && pkg_node_member(pkg, next.owner) &&
 	    pkg->node[next.owner].recalls)
 		return true;

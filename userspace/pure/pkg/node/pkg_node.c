@@ -239,7 +239,7 @@ void pkg_node_halt_unasked(struct pkg *pkg, struct pkg_slot *slot, struct pkg_lo
 		pkg_run_begin(settings, 0, PKG_IDLE);
 }
 
-/* After an amendment, or a change just before the start. An earlier release records no digest. */
+/* After an amendment, or a change just before the start. STORED: old records have no digest. */
 static bool definition_is_news(const struct pkg_record *r, const struct pkg_local *local)
 {
 	return r->definition && local->rules.definition && r->definition != local->rules.definition;

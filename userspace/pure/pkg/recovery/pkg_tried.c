@@ -17,7 +17,7 @@ void pkg_tried_seen(struct pkg *pkg, u16 n)
 	/* An instance with an older definition must not displace the configured one. */
 	if (!settings || settings->local.tried == settings->rules.definition)
 		return;
-	/* A coordinator of an earlier release writes no digest. */
+	/* STORED: the record of a package that was detached before 0.6 has no digest. */
 	if (!r->definition && r->state == PKG_RUNNING)
 		digest = settings->rules.definition;
 	if (!digest || digest == settings->local.tried)

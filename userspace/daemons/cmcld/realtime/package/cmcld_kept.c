@@ -158,7 +158,7 @@ static void detached_restore(struct cmcld_kept *kept)
 		cmcld_log(LOG_ERR, "Cannot write %s: %s", file->path, strerror(-err));
 }
 
-/* Earlier releases wrote this file only. */
+/* STORED: release 0.2 wrote this file only. */
 static int recall_detached(struct cmcld *cmcld)
 {
 	struct cmcld_kept *kept = cmcld->kept;
