@@ -107,6 +107,23 @@ static void only_the_newest_view_that_is_heard_keeps_a_node_out(void **state)
 	assert_int_equal(conflict_of(3).cause, MEMBER_CONFLICT_NONE);
 }
 
+/* A coordinator must not put it into a view with a member whose release it refuses. */
+static void a_joiner_reports_only_the_members_that_it_has_a_session_with(void **state)
+{
+	configured_begin(3);
+	start(MEMBER_START_JOIN, NULL);
+	hear("12", EPOCH);
+	tell(SESSION, .session = { 2, false });
+	receive(COMMIT, 1, .generation = GENERATION, .checksum = CHECKSUM,
+		.commit = commit_of(EPOCH, "12", 1));
+	pass(100);
+	assert_int_equal(last_sent(JOIN)->join.heard.count, 1);
+	assert_int_equal(last_sent(JOIN)->join.heard.peer[0].id, 1);
+	tell(SESSION, .session = { 2, true });
+	pass(100);
+	assert_int_equal(last_sent(JOIN)->join.heard.count, 2);
+}
+
 static void a_member_applies_the_first_row_that_fits(void **state)
 {
 	static const struct {
@@ -233,6 +250,7 @@ int main(void)
 		cmocka_unit_test(a_newer_generation_is_offered_to_the_members_once),
 		cmocka_unit_test(an_older_node_without_a_view_keeps_nobody_out),
 		cmocka_unit_test(only_the_newest_view_that_is_heard_keeps_a_node_out),
+		cmocka_unit_test(a_joiner_reports_only_the_members_that_it_has_a_session_with),
 		cmocka_unit_test(a_member_applies_the_first_row_that_fits),
 		cmocka_unit_test(a_node_that_has_a_view_is_not_called_kept_out),
 		cmocka_unit_test(a_conflict_dates_from_the_first_message_of_the_incarnation),
