@@ -17,6 +17,9 @@ from lab.tap import Skip, equal
 HEAD = struct.Struct("=HHHHIiHBB4xQQ")
 HELLO, START, HALT, SERVICE_START = range(1, 5)
 FOUND, READY, STARTED, HALTED, SERVICE_EXIT, STEP = range(64, 70)
+# STEP, ADDRESS, STORAGE, STALL, COMING and OUTPUT answer no request.
+NEWS = (STEP, 70, 72, 80, 81, 113)
+TAKES = 0xff  # PREVIOUS_TAKES_HELLO
 PROBE, PROBED, NOBODY = 16, 96, 0xffff
 OK, NO_RESTART, RESTART, TIMEOUT = range(4)
 PROBE_FAILED, MONITOR_FAILED, STOP_FAILED = 0x17f, 0x27f, 0x67f
@@ -113,12 +116,16 @@ class Assistd:
     def send(self, kind, number=0, incarnation=1):
         words = ["package=app", "node=n1", "cluster=test", f"log={self.top}/log",
                  *(self.words if kind in (START, HALT, PROBE) else ())]
-        self.socket.send(HEAD.pack(1, kind, 0, 0, 1, number, 1, 0, 0, incarnation, 0) +
+        self.socket.send(HEAD.pack(1, kind, 0, 0, 1, number, 1, 0, TAKES, incarnation, 0) +
                          b"".join(word.encode() + b"\0" for word in words))
 
-    def take(self):
-        while (head := HEAD.unpack_from(self.socket.recv(4096)))[1] == STEP:
+    def _answer(self):
+        while (head := HEAD.unpack_from(self.socket.recv(4096)))[1] in NEWS:
             pass
+        return head
+
+    def take(self):
+        head = self._answer()
         return Message(head[1], head[5], bool(head[7]))
 
     def expect(self, kind, number):
@@ -131,7 +138,7 @@ class Assistd:
         """Returns the index of the first active service."""
         self.words = words or self.words
         self.send(PROBE)
-        head = HEAD.unpack_from(self.socket.recv(4096))
+        head = self._answer()
         equal(head[1], PROBED)
         return head[3]
 

@@ -14,7 +14,8 @@ static int links_of(const char *text)
 static void hello_naming(const char *first, const char *second)
 {
 	struct assist_message message = { .head = {
-		.type = ASSIST_HELLO, .node = 1, .incarnation = 5 } };
+		.type = ASSIST_HELLO, .node = 1, .incarnation = 5,
+		.takes = PREVIOUS_TAKES_HELLO } };
 
 	message.package.node = "n1";
 	message.package.cluster = "test";
