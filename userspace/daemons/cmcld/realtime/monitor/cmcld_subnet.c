@@ -353,7 +353,7 @@ const char *cmcld_subnet_stranded(const struct cmcld *cmcld)
 {
 	static const char *const reasons[] = {
 		[CMCLD_REACH_NO_LINK] = "has no link to its clients",
-		[CMCLD_REACH_NO_ROUTE] = "has lost its default route",
+		[CMCLD_REACH_NO_ROUTE] = "lacks a default route",
 		[CMCLD_REACH_NO_ANSWER] = "reaches no gateway or polling target",
 	};
 
