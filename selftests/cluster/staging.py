@@ -47,7 +47,7 @@ class Stage:
         if self.release:
             installed = released.build(str(TOP), self.release, for_containers=not self.in_lab)
             shutil.copytree(installed, self.root, symlinks=True)
-            tree = pathlib.Path(installed).resolve().parent.parent
+            tree = pathlib.Path(installed).parent.parent
         elif self.in_lab:
             _make(TOP, "install-lab", f"DESTDIR={self.root}")
         else:
