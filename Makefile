@@ -19,6 +19,7 @@ LAB_HEADERS = $(or $(shell tools/lab/kernel),$(error the lab has no kernel))/hea
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
 .PHONY: check-quick check-rest bench bench-quick bench-database bench-stage htmldocs lab-module install-module rpm
+.PHONY: install-lab-libraries
 .PHONY: bench-migration bench-nfs bench-rest bench-scale check-changed check-style coverage soak try
 all: userspace module
 
@@ -39,9 +40,15 @@ install: all			## into DESTDIR (used for packages and the lab)
 	$(MAKE) install-module
 	$(if $(HTMLDOCS),docdir=$(docdir) tools/htmldocs --install $(or $(DESTDIR),/))
 
+# Debian 12 and 13 have different major versions of libunistring, so the nodes get the host's.
+install-lab-libraries:
+	install -D -m 644 -t $(DESTDIR)/usr/lib \
+		$$(ldd $(DESTDIR)/usr/sbin/tocsin | awk '/libunistring/ { print $$3 }')
+
 install-lab: userspace lab-module	## what the lab's nodes get, into a fresh DESTDIR
 	rm -rf $(DESTDIR)
 	$(MAKE) install DESTDIR=$(DESTDIR) HTMLDOCS= $(FOR_LAB)
+	$(MAKE) install-lab-libraries
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
 
 htmldocs:			## the manual, into build/docs/html; PAGES=storage.rst: only that page
@@ -62,7 +69,7 @@ install-lab-deb: deb userspace lab-module	## as install-lab, with the files of t
 	rm -rf $(DESTDIR)
 	for deb in build/deb/*.deb; do \
 		case $$deb in */tocsin-doc_*) ;; *) dpkg-deb -x $$deb $(DESTDIR) || exit ;; esac; done
-	$(MAKE) install-module $(FOR_LAB)
+	$(MAKE) install-module install-lab-libraries $(FOR_LAB)
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
 
 check-style:			## tidy and lint for the changed files; SINCE=COMMIT (default: HEAD)

@@ -54,6 +54,7 @@ class Stage:
             # The manual pages take seconds, and nobody reads them here.
             pages = ["--assume-old=man"] * (TOP / "build/release/man/man8").exists()
             _make(TOP / "userspace", *pages, "install", f"DESTDIR={self.root}")
+            _make(TOP, "install-lab-libraries", f"DESTDIR={self.root}")
         self._applications()
         self._ssh()
         # The machines' root is an overlay, which does not tell its disks. Containers have none.
