@@ -2,7 +2,6 @@
 #include "cmd_conf.h"
 #include "cmd_conf_lookup.h"
 #include "cmd_conf_routes.h"
-#include "cmd_generation.h"
 #include "cmd_limits.h"
 #include "cmd.h"
 #include "cmd_plain.h"
@@ -17,6 +16,8 @@
 #include <conf/conf_check.h>
 #include <conf/conf_hazard.h>
 #include <installed/module.h>
+#include <ipc/ipc.h>
+#include <member/member_handover.h>
 #include <unistd.h>
 
 #define FILE_SIZE_MAX	CMD_CONF_FILE_MAX
@@ -211,6 +212,35 @@ static int begin(struct cmd_conf *run)
 	return CMD_OK;
 }
 
+/* 0 without an answer. The nodes refuse a generation that is too low. */
+static u64 era_ask(void)
+{
+	static const struct ipc_call call = { .op = "era", .timeout_ns = 10 * BASE_NS_PER_S };
+	json_auto_t *reply = NULL;
+
+	ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply);
+	return (u64)base_json_int(reply, "epoch");
+}
+
+/*
+ * The number of a new configuration (membership.rst, Nodes that are off).
+ * It follows that of @run->old, but leaps over what nodes that are off may have used.
+ */
+static u64 generation_next(const struct cmd_conf *run)
+{
+	const struct conf_cluster *cluster = &run->old->cluster;
+	u64 known = run->files_only ? 0 : era_ask();
+	struct member_ids configured = { 0 };
+
+	if (known < cluster->generation)
+		known = cluster->generation;
+	if (!run->powered_off_count || !run->conf->cluster.node_count)
+		return known + 1;
+	for (u16 i = 0; i < cluster->node_count; i++)
+		member_ids_add(&configured, cluster->node[i].id);
+	return member_era_next(known, run->conf->cluster.node[0].id, &configured) + 1;
+}
+
 /* The cluster and its nodes keep their identity for life. */
 static void identify(struct cmd_conf *run)
 {
@@ -222,7 +252,7 @@ static void identify(struct cmd_conf *run)
 		return;
 	}
 	conf_ids_keep(run->conf, run->old);
-	cluster->generation = cmd_generation_next(run);
+	cluster->generation = generation_next(run);
 }
 
 static int leave_out(struct conf *conf, const char *name)

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Installing a configuration: what changes, a question, all nodes or none. */
 #include "cmd.h"
+#include "cmd_cluster.h"
+#include "cmd_conf.h"
 #include "cmd_conf_history.h"
-#include "cmd_conf_discard.h"
 #include "cmd_conf_now.h"
 #include "cmd_conf_pending.h"
 #include "cmd_conf_remains.h"
@@ -13,6 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <base/base.h>
+#include <base/base_json.h>
 #include <conf/conf_binary.h>
 #include <conf/conf_item.h>
 #include <conf/conf_step.h>
@@ -238,6 +240,52 @@ static int install_all(struct cmd_conf *run, struct cmd_changes *changes)
 	return install(run, changes, true);
 }
 
+static bool deletes_any(const struct cmd_conf *run)
+{
+	for (u16 i = 0; run->old && i < run->old->package_count; i++)
+		if (!conf_package_by_name(run->conf, run->old->package[i].name))
+			return true;
+	return false;
+}
+
+/* @instance: NULL for a failover package */
+static int discard(const char *member, const json_t *package, const json_t *instance)
+{
+	const json_t *run = instance ?: package;
+
+	if (!base_json_is(run, "state", "halt_aborted") && !base_json_is(run, "state", "halting"))
+		return CMD_OK;
+	return cluster_remote_call(member, "haltpkg", utf8_pack(
+		"{s:O,s:O*,s:b}", "package", json_object_get(package, "name"),
+		"node", json_object_get(instance, "name"), "discard", true), NULL);
+}
+
+/*
+ * A package that has never run, and whose stop fails as its start did, can still be deleted.
+ * Halts such packages that @run deletes.  Return: CMD_FAILED if a node sees remains of one.
+ */
+static int untried_discard(const struct cmd_conf *run)
+{
+	const char *member = run->running && deletes_any(run) ? cluster_member() : NULL;
+	json_auto_t *status = member ? cluster_ask(member, "status", NULL) : NULL;
+	const json_t *package, *instance;
+	int code = CMD_OK;
+	size_t i, k;
+
+	json_array_foreach(json_object_get(status, "packages"), i, package) {
+		const json_t *instances = json_object_get(package, "instances");
+		const char *name = base_json_text(package, "name");
+
+		if (conf_package_by_name(run->conf, name) || !base_json_flag(package, "untried"))
+			continue;
+		if (!instances)
+			code = code ?: discard(member, package, NULL);
+		json_array_foreach(instances, k, instance)
+			code = code ?: discard(member, package, instance);
+	}
+	return code ? cmd_error("nothing was changed") : CMD_OK;
+}
+
 static int carry_out(struct cmd_conf *run, struct cmd_changes *changes, bool force)
 {
 	json_auto_t *pending = json_array();
@@ -265,7 +313,7 @@ static int carry_out(struct cmd_conf *run, struct cmd_changes *changes, bool for
 	cmd_workdir_survive();
 	if (run->now && json_array_size(pending))
 		cmd_now_catch_signals();
-	if (changes->any && cmd_conf_discard(run))
+	if (changes->any && untried_discard(run))
 		return CMD_FAILED;
 	if (changes->any && install_all(run, changes))
 		return CMD_FAILED;

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd.h"
+#include "cmd_cluster.h"
 #include "cmd_conf_load.h"
 #include "cmd_form.h"
-#include "cmd_kept.h"
 
+#include <base/base.h>
+#include <base/base_json.h>
+#include <base/jsontext.h>
+#include <pkg/pkg_kept.h>
 #include <pkg/pkg_preview.h>
 
 #include <stdlib.h>
@@ -20,9 +24,51 @@ static void print_effect(const struct conf *conf, const struct pkg_effect *effec
 		printf("%s would stay down: none of these nodes may run it\n", name);
 }
 
+static bool kept_fetch(const char *node, u64 cluster, struct pkg_kept *kept)
+{
+	json_auto_t *reply = cluster_silent(node) ? NULL :
+		cluster_answer(node, "cmclconfd", "kept-get", NULL, 5 * BASE_NS_PER_S);
+	size_t size;
+	u8 *bytes;
+	bool good;
+
+	if (!reply)
+		return false;
+	size = strlen(base_json_text(reply, "data")) / 2;
+	bytes = malloc(size + 1);
+	good = bytes && !base_hex_read(base_json_text(reply, "data"), bytes, size) &&
+	       pkg_kept_load(kept, cluster, bytes, size);
+	free(bytes);
+	return good;
+}
+
+/*
+ * What the nodes have saved for the next cluster (pkg/pkg_kept.h).
+ * Return: the newest file of @nodes, to be freed; NULL if none has one, or gives it away.
+ */
+static struct pkg_kept *kept_newest(const struct conf *conf, const json_t *nodes)
+{
+	struct pkg_kept *newest = NULL;
+	const json_t *node;
+	size_t at;
+
+	json_array_foreach(nodes, at, node) {
+		struct pkg_kept *own = calloc(1, sizeof(*own));
+
+		if (own && kept_fetch(json_string_value(node), conf->cluster.id, own) &&
+		    (!newest || pkg_stamp_below(&newest->stamp, &own->stamp))) {
+			free(newest);
+			newest = own;
+		} else {
+			free(own);
+		}
+	}
+	return newest;
+}
+
 static int preview_print(const struct conf *conf, const json_t *nodes, const u16 *ids, u16 count)
 {
-	struct pkg_kept *kept = cmd_kept_newest(conf, nodes);
+	struct pkg_kept *kept = kept_newest(conf, nodes);
 	const struct pkg_preview_ask ask = { .op = PKG_OP_OPEN_CLUSTER, .package = "" };
 	struct pkg_preview_room *room = malloc(pkg_preview_size());
 	struct pkg_preview *preview = malloc(sizeof(*preview));

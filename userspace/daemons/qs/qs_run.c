@@ -3,9 +3,9 @@
 
 #include "qs_log.h"
 #include "qs_server.h"
-#include "qs_space.h"
 
 #include <base/base_notify.h>
+#include <base/base_space.h>
 
 #include <fcntl.h>
 #include <signal.h>
@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <systemd/sd-event.h>
 #include <unistd.h>
 
 struct qs_process {
@@ -151,6 +152,36 @@ static int start_server(struct qs_process *process)
 	return err;
 }
 
+#define SPACE_CHECK_US	(60 * 1000000ULL)
+#define SPACE_REPEAT_US	(3600 * 1000000ULL)
+
+static int on_space_check(sd_event_source *source, uint64_t usec, void *arg)
+{
+	const char *const places[] = { arg, NULL };
+	char text[BASE_SPACE_TEXT_MAX];
+	u64 pause_us = SPACE_CHECK_US;
+
+	if (base_space_check(places, text)) {
+		qs_log(QS_LOG_WARNING, "state", "Little space is left: %s. Known clusters are "
+		       "still served; new ones may not be.", text);
+		pause_us = SPACE_REPEAT_US;
+	}
+	sd_event_source_set_time_relative(source, pause_us);
+	return sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
+}
+
+/*
+ * Warns in the log, once an hour, while little space is left for new clusters.
+ * @directory: of the states, to outlive @event. Return: 0 or -errno.
+ */
+static int space_watch(sd_event *event, const char *directory)
+{
+	int err = sd_event_add_time_relative(event, NULL, CLOCK_BOOTTIME, 0, 0, on_space_check,
+					     (void *)directory);
+
+	return err < 0 ? err : 0;
+}
+
 static int prepare(struct qs_process *process)
 {
 	int err;
@@ -164,7 +195,7 @@ static int prepare(struct qs_process *process)
 	if (err >= 0)
 		err = open_directory(process);
 	if (err >= 0)
-		err = qs_space_watch(process->event, process->options->state_directory);
+		err = space_watch(process->event, process->options->state_directory);
 	if (err >= 0)
 		err = reload(process);
 	if (err >= 0)

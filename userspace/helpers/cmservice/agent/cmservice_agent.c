@@ -3,7 +3,6 @@
 #include "cmservice_hooks.h"
 #include "cmservice_promote.h"
 #include "cmservice_reboot.h"
-#include "cmservice_recheck.h"
 #include "ocf.h"
 #include "cmservice_replica.h"
 #include "cmservice_tools.h"
@@ -390,14 +389,39 @@ bool service_agent_monitor(struct service *service, bool promoted)
 	return true;
 }
 
+/*
+ * cmsrvassistd asks for an agent's monitor ahead of its time: ASSIST_RECHECK_SUFFIX.
+ * Return: true as soon as the monitor is asked for; false at @until_ns.
+ * The signal is ignored outside of this function; the mark keeps the request.
+ */
+static bool recheck_wait(const struct service *service, u64 until_ns)
+{
+	char mark[BASE_PATH_MAX];
+	sigset_t wake;
+	bool asked;
+	u64 now_ns;
+
+	base_str_print(mark, sizeof(mark), "%s" ASSIST_RECHECK_SUFFIX, service->note);
+	sigemptyset(&wake);
+	sigaddset(&wake, ASSIST_RECHECK_SIGNAL);
+	sigprocmask(SIG_BLOCK, &wake, NULL);
+	while (!(asked = !access(mark, F_OK)) && (now_ns = base_clock_ns()) < until_ns) {
+		struct timespec rest = { .tv_sec = (time_t)((until_ns - now_ns) / BASE_NS_PER_S),
+					 .tv_nsec = (long)((until_ns - now_ns) % BASE_NS_PER_S) };
+
+		sigtimedwait(&wake, NULL, &rest);
+	}
+	sigprocmask(SIG_UNBLOCK, &wake, NULL);
+	return asked;
+}
+
 static bool agent_watch(struct service *service, u64 until_ns)
 {
 	if (service->promotable)
 		return replica_watch(service, until_ns);
 	for (;;) {
 		bool due = service->monitor_due_ns <= until_ns;
-		bool asked = service_recheck_wait(service,
-						  due ? service->monitor_due_ns : until_ns);
+		bool asked = recheck_wait(service, due ? service->monitor_due_ns : until_ns);
 
 		if (!due && !asked)
 			return true;
