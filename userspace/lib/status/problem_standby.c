@@ -32,11 +32,12 @@ static const json_t *model_of(const struct problem_search *search, const json_t 
 	return first;
 }
 
+/* Says how many findings follow the first, unless that one is withheld from this reader. */
 static void count_more(char why[TEXT_MAX], json_int_t count)
 {
 	size_t used = strlen(why);
 
-	if (count > 1)
+	if (used && count > 1)
 		base_str_print(why + used, TEXT_MAX - used, " (and %lld more)", count - 1);
 }
 
