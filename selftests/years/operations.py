@@ -30,7 +30,8 @@ file get exec curl -fsS --cacert /etc/tocsin/cmomd-nodes.crt -u admin:$(cat admi
 must node1# systemd-run -d -u page sh get -N https://node1:5303/events
 file snmp.conf rocommunity lab; agentaddress 192.168.10.1; trap2sink 127.0.0.1 lab
 must node1# mkdir -p /etc/snmp/snmpd.conf.d && cp snmp.conf /etc/snmp/snmpd.conf.d && \
-    touch /etc/tocsin/cmsnmpd.conf && systemctl start snmpd tocsin-cmsnmpd
+    touch /etc/tocsin/cmsnmpd.conf && systemctl start snmpd
+until node1# test -S /var/agentx/master && systemctl start tocsin-cmsnmpd
 # Many requests at once bring the thread pools to their full size.
 must node1# cmdo 'for i in $(seq 8); do cmviewcl & cmwhy --list & done >/dev/null; wait'
 """

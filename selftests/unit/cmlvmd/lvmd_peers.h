@@ -18,10 +18,7 @@ static void witness(struct ipc_request *request, const char *node, json_t *args)
 	witnessed->disks[node[1] - '1'] += json_array_size(json_object_get(args, "disks"));
 	if (witnessed->before)
 		witnessed->before();
-	if (access(in_top("gone/release-of-%s", node), F_OK))
-		lvmd_witness(request, args, &peer[node[1] - '1']);
-	else
-		ipc_reply_error(request, EACCES, "only \"status\" may be asked from elsewhere");
+	lvmd_witness(request, args, &peer[node[1] - '1']);
 }
 
 static void op_nodes(struct ipc_request *request, json_t *args, void *arg)

@@ -134,11 +134,11 @@ static void nodes_join_later(void **state)
 
 static void failed_looks_refute_nothing(void **state)
 {
-	put_file(in_top("gone/release-of-n3"), "");
+	put_file(in_top("gone/n3"), "");
 	group_up();
-	until(all_say("unconfirmed") && strstr(said, "n3 has not") && strstr(said, "earlier"));
+	until(all_say("unconfirmed") && strstr(said, "n3 has not") && strstr(said, "not answer"));
 	path_of("n3/sdb")->gone = true;
-	unlink(in_top("gone/release-of-n3"));
+	unlink(in_top("gone/n3"));
 	until(all_say("unconfirmed") && strstr(said, "sdb yet: it cannot read"));
 	path_of("n3/sdb")->gone = false;
 	until(all_say("held"));
