@@ -168,6 +168,17 @@ static void judge_ports(const struct examination *exam, const char *node, const 
 	}
 }
 
+static void judge_quorum_server(const struct examination *exam, const char *node,
+				const json_t *facts)
+{
+	const json_t *cluster = json_object_get(json_object_get(facts, "status"), "cluster");
+	const json_t *server = json_object_get(cluster, "quorum_server");
+
+	if (view_is(server, "status", "down") && *base_json_text(server, "why"))
+		examine_found(exam, node, "it cannot use the quorum server: %s\nno tie is broken\n"
+			      "follow the remedy that cmviewcl -v gives", view_text(server, "why"));
+}
+
 static bool has_groups(const struct conf *conf)
 {
 	for (u16 i = 0; i < conf->package_count; i++)
@@ -253,6 +264,7 @@ void examine_judge(const struct examination *exam)
 		if (!exam->conf)
 			continue;
 		judge_ports(exam, node, facts);
+		judge_quorum_server(exam, node, facts);
 		examine_links(exam, node, facts, mtus);
 		judge_drift(exam, node, facts);
 		judge_system_id(exam, node, facts);

@@ -134,6 +134,11 @@ static bool find_quorum_server(const struct problem_search *search)
 	return true;
 }
 
+bool problem_server_declines(const json_t *status)
+{
+	return quorum_remedy(server_of(status));
+}
+
 static void find_quorum_space(const struct problem_search *search)
 {
 	const json_t *server = server_of(search->status);
@@ -218,6 +223,8 @@ bool problem_find_isolation(const struct problem_search *search)
 		       (double)base_json_int(own, "remaining_ns") / 1e9);
 	problem_add(search, "cluster_isolated", .node = base_json_text(search->status, "self"),
 		    .why = why);
+	if (problem_server_declines(search->status))
+		find_quorum_server(search);
 	return true;
 }
 

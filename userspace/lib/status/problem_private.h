@@ -85,6 +85,8 @@ bool problem_needs_node(const struct problem_search *search, const json_t *packa
 
 /* Return: true if the judged node is isolated; all its other problems follow from that. */
 bool problem_find_isolation(const struct problem_search *search);
+/* Does the quorum server answer, but not serve this node? That can be why it is isolated. */
+bool problem_server_declines(const json_t *status);
 /* The field kept_out of the node @name, or NULL. */
 const json_t *problem_kept_out(const struct problem_search *search, const char *name);
 /* These two return whether they have added a problem. */

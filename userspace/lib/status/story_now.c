@@ -313,6 +313,9 @@ void story_now(struct story_case *c, const struct story_question *question)
 			  "done since.", base_json_text(c->status, "self"));
 	else if (c->status)
 		say_no_member(c);
+	if (is_isolated(c) && problem_server_declines(c->status))
+		story_todo(c, "cmviewcl -v", "Repair the quorum server, which answers but cannot "
+			   "break the tie.");
 	if (!is_known(c) && is_isolated(c))
 		story_todo(c, "ip -br link", "Repair the heartbeat networks before "
 			   "ISOLATION_TIMEOUT ends; see no-answer.rst. If the other nodes are "
