@@ -54,7 +54,7 @@ FORMS = {
         "cmkeygen [-f] -o spare.key", "cmsetlog [-a|-n NODE] [-t 5s] cmcld {debug|default}",
         "cmdeploycl [-t] [-c lab] [-q qs|-L /dev/none] [-w none] [--no-page|--certificates /opt] "
         "[--admin ann] [--pause 5] -n node1 -n node2", "cmdisklock [-f] {check|reset}",
-        "cmdeploycl -t --fence-agent /bin/true [--fence-file /dev/null] -n node1 "
+        "cmdeploycl -t --fence-agent /bin/true [--fence-file /etc/os-release] -n node1 "
         "--fence-param plug=1 -n node2",
         "cmdeploycl [--sudo nobody] {--replace NODE|--restore saved}"),
     "resources": (

@@ -92,7 +92,8 @@ class Queries:
 
     def test_query_fence_devices(self):
         """cmquerycl writes fence devices into a private file, and keeps the installed ones"""
-        secret = self.file("secret", "# all\r\nplug=0\r\n\r\npassword='hunter2 #\"a b=c'\r\n")
+        secret = self.file("secret", "# all\r\nplug=0  # first\r\n\r\n"
+                           "password='hunter2 #\"a b=c' # new\r\n")
         common = ("-k", "--fence-agent", "/bin/true", "--fence-file", secret)
         password = 'FENCE_PARAM "password=hunter2 #\\"a b=c"'
         first = ["FENCE_AGENT /bin/true", "FENCE_PARAM plug=0", password]
@@ -132,6 +133,7 @@ class Queries:
                     (["--fence-agent", "a b"], "absolute path"), (agent * 2, "twice"),
                     (["--fence-agent", "fence_sbd"], "CLUSTER_LOCK_LUN"),
                     (["--fence-param", "hunter2"], "NAME=VALUE"),
+                    (["--fence-file", self.file("empty", "# a=b\n")], "no line NAME=VALUE"),
                     (["--fence-param", "a=hunter2\naction=on"], "control character"),
                     (["--fence-param", "delay=5"], "waits by itself"),
                     ([f"--fence-param=p{i}=1" for i in range(17)], "up to 16"),

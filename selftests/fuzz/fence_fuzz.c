@@ -21,6 +21,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 		for (size_t i = 0; i < size; i++)
 			text[i] = text[i] ?: '\n';
 		fence_unknown_param(&order, text);
+		fence_missing_action(text);
 		fence_outcome(&order, 1, text, &answer);
 		must(answer.state == FENCE_FAILED && !strpbrk(answer.text, "\"\n"));
 	}

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #define PATIENCE_NS	(60 * BASE_NS_PER_S)
+#define PROXY		"http://proxy.invalid:3128"
 #define METADATA	"grep -qx action=metadata && echo '<parameter name=\"ip\"/>" \
 			"<parameter name=\"password\"/><parameter name=\"power_wait\"/>'; exit 0"
 
@@ -73,8 +74,21 @@ static void parameters_arrive_only_on_the_input(void **state)
 
 	expect(FENCE_OFF, "{ echo $#; env | grep sesame; cat; } >seen", FENCE_IS_OFF, "");
 	assert_true(base_file_read(path_of("seen"), 1000, &seen) > 0);
-	assert_string_equal(seen, "0\naction=off\nip=192.0.2.1\npassword=open sesame\n");
+	assert_string_equal(seen, "0\naction=off\ndisable_timeout=true\nip=192.0.2.1\n"
+			    "password=open sesame\n");
 	free(seen);
+}
+
+static void an_agent_inherits_the_environment(void **state)
+{
+	expect(FENCE_STATUS, "echo $https_proxy; exit 1", FENCE_FAILED, PROXY);
+}
+
+static void a_check_refuses_an_agent_that_lacks_an_action(void **state)
+{
+	expect(FENCE_CHECK, "echo '<action name=\"on\"/><action name=\"off\"/>'", FENCE_INVALID,
+	       "the agent has no action status; choose one that has status, off and on");
+	expect(FENCE_CHECK, "printf '<action name=\"%s\" />' on off status", FENCE_IS_ON, "");
 }
 
 static void exit_codes_have_the_meaning_of_fence_agents(void **state)
@@ -169,6 +183,7 @@ static int group_setup(void **state)
 	base_str_copy(address.sun_path, sizeof(address.sun_path), path_of(FENCE_SOCKET_NAME));
 	if (bind(listener, (void *)&address, sizeof(address)) || listen(listener, 8))
 		return -1;
+	setenv("https_proxy", PROXY, 1);
 	server = fork();
 	while (!server) {
 		int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
@@ -198,6 +213,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(parameters_arrive_only_on_the_input),
+		cmocka_unit_test(an_agent_inherits_the_environment),
+		cmocka_unit_test(a_check_refuses_an_agent_that_lacks_an_action),
 		cmocka_unit_test(exit_codes_have_the_meaning_of_fence_agents),
 		cmocka_unit_test(a_failure_is_one_line),
 		cmocka_unit_test(a_check_names_an_unknown_parameter_but_not_its_value),

@@ -78,16 +78,36 @@ static int param_add(struct cmd_fence *fence, const char *param, const char *whe
 	return 0;
 }
 
-/* Only quotes around the whole value are special, so a password may have any other byte. */
-static void unquote(char *param)
+static bool is_quoted(const char *value, size_t length)
 {
-	char *value = param + name_length(param);
-	size_t length = strlen(value);
+	return length >= 2 && strchr("\"'", *value) && value[length - 1] == *value;
+}
 
-	if (length < 3 || !strchr("\"'", value[1]) || value[length - 1] != value[1])
-		return;
-	memmove(value + 1, value + 2, length - 3);
-	value[length - 2] = '\0';
+/* The length of @value without a comment behind it, which begins with a blank and #. */
+static size_t value_length(const char *value)
+{
+	size_t whole = strlen(value);
+
+	for (size_t at = 0; at < whole && !is_quoted(value, whole); at++) {
+		size_t blanks = strspn(value + at, " \t");
+
+		if (blanks && value[at + blanks] == '#' &&
+		    (!strchr("\"'", *value) || is_quoted(value, at)))
+			return at;
+	}
+	return whole;
+}
+
+/* Removes a comment, and quotes around the whole value. Between these any byte may stand. */
+static void value_strip(char *value)
+{
+	size_t length = value_length(value);
+
+	if (is_quoted(value, length)) {
+		length -= 2;
+		memmove(value, value + 1, length);
+	}
+	value[length] = '\0';
 }
 
 static int file_read(struct cmd_hosts *hosts, struct cmd_fence *fence, const char *path)
@@ -95,6 +115,7 @@ static int file_read(struct cmd_hosts *hosts, struct cmd_fence *fence, const cha
 	struct cmd_fence_text *kept = malloc(sizeof(*kept));
 	char where[BASE_PATH_MAX + 16], *rest, *line;
 	ssize_t size = kept ? base_lines_read(path, FILE_MAX, FILE_WAIT_NS, &rest) : -ENOMEM;
+	unsigned int before = fence->param_count;
 
 	if (size < 0) {
 		free(kept);
@@ -106,11 +127,14 @@ static int file_read(struct cmd_hosts *hosts, struct cmd_fence *fence, const cha
 		line = base_str_trim(line);
 		if (!*line || *line == '#')
 			continue;
-		unquote(line);
+		if (strchr(line, '='))
+			value_strip(strchr(line, '=') + 1);
 		base_str_print(where, sizeof(where), "%s:%u", path, number);
 		if (param_add(fence, line, where))
 			return CMD_USAGE;
 	}
+	if (fence->param_count == before)
+		return cmd_usage_error("--fence-file %s has no line NAME=VALUE", path);
 	return 0;
 }
 

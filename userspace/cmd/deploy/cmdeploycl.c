@@ -320,10 +320,12 @@ static int query_with(const struct deploy *deploy, const int *file)
 			argv[used++] = cmd_hosts_lock_lun(hosts, i);
 		}
 		if (host->fence->agent) {
-			base_str_print(path[i], sizeof(path[i]), "/proc/%d/fd/%d", getpid(),
-				       file[i]);
 			argv[used++] = "--fence-agent";
 			argv[used++] = host->fence->agent;
+		}
+		if (host->fence->param_count) {
+			base_str_print(path[i], sizeof(path[i]), "/proc/%d/fd/%d", getpid(),
+				       file[i]);
 			argv[used++] = "--fence-file";
 			argv[used++] = path[i];
 		}

@@ -31,7 +31,7 @@ enum fence_action {
 
 enum fence_state {
 	FENCE_FAILED,
-	FENCE_INVALID,		/* the agent is missing, or does not know a parameter */
+	FENCE_INVALID,		/* the agent is missing, or lacks a parameter or an action */
 	FENCE_IS_ON,
 	FENCE_IS_OFF,
 	FENCE_WAS_OFF,		/* to FENCE_OFF: the agent found nothing to do */

@@ -35,5 +35,7 @@ void fence_outcome(const struct fence_order *order, int code, const char *output
 		   struct fence_answer *answer);
 /* The first parameter that the agent's @metadata do not list, or NULL. */
 const char *fence_unknown_param(const struct fence_order *order, const char *metadata);
+/* The first of status, off and on that the agent's @metadata do not list, or NULL. */
+const char *fence_missing_action(const char *metadata);
 
 #endif

@@ -74,3 +74,18 @@ const char *fence_unknown_param(const struct fence_order *order, const char *met
 	}
 	return NULL;
 }
+
+const char *fence_missing_action(const char *metadata)
+{
+	static const char *const needed[] = { "status", "off", "on" };
+	char tag[32];
+
+	if (!strstr(metadata, "<action name=\""))
+		return NULL;
+	for (size_t i = 0; i < sizeof(needed) / sizeof(needed[0]); i++) {
+		base_str_print(tag, sizeof(tag), "<action name=\"%s\"", needed[i]);
+		if (!strstr(metadata, tag))
+			return needed[i];
+	}
+	return NULL;
+}

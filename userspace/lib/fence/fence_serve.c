@@ -24,24 +24,22 @@ struct agent {
  */
 static int become(void *arg, int output)
 {
-	static const char *const env[] = {
-		"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root",
-		"LC_ALL=C.UTF-8", NULL
-	};
 	const struct agent *agent = arg;
 	size_t size = strlen(agent->input);
 	int fd = memfd_create("fence", MFD_CLOEXEC);
 
 	if (fd >= 0 && pwrite(fd, agent->input, size, 0) == (ssize_t)size &&
 	    dup2(fd, STDIN_FILENO) >= 0)
-		child_become(agent->path, (const char *const []){ agent->path, NULL }, env);
+		child_become(agent->path, (const char *const []){ agent->path, NULL }, NULL);
 	return CHILD_CANNOT;
 }
 
+/* The agent's own timeouts are off, as under Pacemaker. A later line can turn them on again. */
 static void input_print(struct agent *agent, const struct fence_order *order, const char *action,
 			size_t param_count)
 {
-	base_str_print(agent->input, sizeof(agent->input), "action=%s\n", action);
+	base_str_print(agent->input, sizeof(agent->input), "action=%s\ndisable_timeout=true\n",
+		       action);
 	for (size_t i = 0; i < param_count; i++) {
 		size_t used = strlen(agent->input);
 
@@ -71,21 +69,26 @@ static int agent_run(struct agent *agent, const struct fence_order *order, const
 	return code;
 }
 
-/* An agent without meta-data may have any parameter. */
-static bool params_known(struct agent *agent, const struct fence_order *order,
-			 struct fence_answer *answer)
+/* Compares the order with the agent's meta-data. An agent that has none fits any order. */
+static bool agent_fits(struct agent *agent, const struct fence_order *order,
+		       struct fence_answer *answer)
 {
-	const char *param = NULL;
+	const char *param = NULL, *action = NULL;
 	char *metadata;
 
-	if (!agent_run(agent, order, "metadata", 0, &metadata) && metadata)
+	if (!agent_run(agent, order, "metadata", 0, &metadata) && metadata) {
 		param = fence_unknown_param(order, metadata);
+		action = fence_missing_action(metadata);
+	}
 	free(metadata);
-	if (param)
+	if (action)
+		fence_answer_set(answer, FENCE_INVALID, "the agent has no action %s; choose one "
+				 "that has status, off and on", action);
+	else if (param)
 		fence_answer_set(answer, FENCE_INVALID, "the agent has no parameter %.*s; %s -o "
 				 "metadata lists them", (int)strcspn(param, "="), param,
 				 order->agent);
-	return !param;
+	return !param && !action;
 }
 
 static void carry_out(const struct fence_order *order, struct fence_answer *answer)
@@ -103,7 +106,7 @@ static void carry_out(const struct fence_order *order, struct fence_answer *answ
 				 "; correct the name, or install the package fence-agents");
 		return;
 	}
-	if (order->action == FENCE_CHECK && !params_known(&agent, order, answer))
+	if (order->action == FENCE_CHECK && !agent_fits(&agent, order, answer))
 		return;
 	code = agent_run(&agent, order, fence_action_names[action], order->param_count, &output);
 	if (code == -ETIMEDOUT)
