@@ -7,6 +7,7 @@
 #include "cmcld_watchdog.h"
 
 #include <fcntl.h>
+#include <linux/major.h>
 #include <linux/watchdog.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,6 +23,11 @@
 /* Watchdogs count seconds, and a feeding may come at the end of one. */
 #define SPARE_S			2
 #define ATTRIBUTE_MAX		64
+/* /dev/watchdog */
+#define UNNUMBERED		makedev(MISC_MAJOR, 130)
+#define IPMI_NOWAYOUT		"/sys/module/ipmi_watchdog/parameters/nowayout"
+/* A BMC counts tenths of a second in 16 bits, and its driver drops the higher bits. */
+#define IPMI_TIMEOUT_S_MAX	6553
 
 struct cmcld_watchdog {
 	char path[CMCLD_WATCHDOG_PATH_MAX];
@@ -51,23 +57,42 @@ unsigned int cmcld_watchdog_timeout(unsigned int wanted_s, u64 lease_ns,
 	return 0;
 }
 
-/* An attribute of the device in sysfs. Return: 0 or -errno. */
-static int attribute_read(dev_t device, const char *name, unsigned long *out)
+/* Reads a number from sysfs, or the Y or N of a module's parameter. Return: 0 or -errno. */
+static int number_read(const char *path, unsigned long *out)
 {
-	char path[128], text[ATTRIBUTE_MAX];
+	FILE *file = fopen(path, "re");
+	char text[ATTRIBUTE_MAX];
 	size_t got;
-	FILE *file;
 
-	snprintf(path, sizeof(path), "/sys/dev/char/%u:%u/%s", major(device), minor(device),
-		 name);
-	file = fopen(path, "re");
 	if (!file)
 		return -errno;
 	got = fread(text, 1, sizeof(text) - 1, file);
 	fclose(file);
 	text[got] = '\0';
-	*out = strtoul(text, NULL, 0);
+	*out = *text == 'Y' ? 1 : strtoul(text, NULL, 0);
 	return 0;
+}
+
+/* An attribute of the device in sysfs. Return: 0 or -errno. */
+static int attribute_read(dev_t device, const char *name, unsigned long *out)
+{
+	char path[128];
+
+	snprintf(path, sizeof(path), "/sys/dev/char/%u:%u/%s", major(device), minor(device),
+		 name);
+	return number_read(path, out);
+}
+
+/*
+ * Is it the BMC's watchdog? Its driver, ipmi_watchdog, does not use the kernel's watchdog core, so
+ * it has only /dev/watchdog and no attributes. If watchdog0 exists, that owns /dev/watchdog.
+ */
+static bool is_ipmi(dev_t device, unsigned long *nowayout)
+{
+	unsigned long number;
+
+	return device == UNNUMBERED && number_read("/sys/class/watchdog/watchdog0/dev", &number) &&
+	       !number_read(IPMI_NOWAYOUT, nowayout);
 }
 
 /* What can be seen without starting it. */
@@ -75,12 +100,14 @@ static int attributes_check(struct cmcld_watchdog *watchdog, dev_t device,
 			    char error[CMCLD_CONFIG_TEXT_MAX])
 {
 	unsigned long nowayout, most, least, status;
+	bool ipmi = is_ipmi(device, &nowayout);
 
-	if (attribute_read(device, "nowayout", &nowayout)) {
+	if (!ipmi && attribute_read(device, "nowayout", &nowayout)) {
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 			       "CMCLD_WATCHDOG=%s: it shows nothing in /sys/class/watchdog; name "
-			       "the device with its number (/dev/watchdog0), of a driver that "
-			       "uses the kernel's watchdog core", watchdog->path);
+			       "the device with its number (/dev/watchdog0); for the BMC's, name "
+			       "/dev/watchdog and load ipmi_watchdog before any other watchdog's "
+			       "driver", watchdog->path);
 		return -ENODEV;
 	}
 	if (nowayout) {
@@ -92,7 +119,7 @@ static int attributes_check(struct cmcld_watchdog *watchdog, dev_t device,
 	}
 	/* Neither is told by kernels before 5.5; then the driver decides. */
 	if (attribute_read(device, "max_timeout", &most) || !most)
-		most = (unsigned long)-1;
+		most = ipmi ? IPMI_TIMEOUT_S_MAX : (unsigned long)-1;
 	if (attribute_read(device, "min_timeout", &least))
 		least = 0;
 	if (watchdog->timeout_s > most || watchdog->timeout_s < least) {
