@@ -197,6 +197,7 @@ def refused():
             (device("bmc1", "external/sbd"), NOT_NEEDED, "-L DEVICE"),
             (device("bmc1", "external/libvirt", hostlist="n1"), LEFT_OUT, "fence_virsh"),
             (device("bmc1", "external/mine"), LEFT_OUT, "cluster-glue"),
+            (device("bmc1", "rcd_serial"), LEFT_OUT, "add an agent of the package fence-agents"),
             (device("bmc1", "fence_a b", pcmk_host_list="n1"), LEFT_OUT, "FENCE_AGENT"),
             (bmc(1, network_fencing="on"), LEFT_OUT, "keeps its power"),
             (bmc(1, pcmk_reboot_action="diag"), LEFT_OUT, "neither reboot nor off"),

@@ -141,7 +141,11 @@ static void xml_error(void *arg, XML_ERROR *error)
 	struct reader *reader = arg;
 	const char *message = error->message ?: "";
 
-	if (error->level >= XML_ERR_ERROR)
+	if (error->code == XML_ERR_DOCUMENT_EMPTY)
+		tree_fail(reader->tree, (unsigned int)error->line,
+			  "cmimport reads XML, not the text of pcs config or crm configure show; "
+			  "on a node, run cibadmin -Q >cib.xml, and name that file");
+	else if (error->level >= XML_ERR_ERROR)
 		tree_fail(reader->tree, (unsigned int)error->line,
 			  "this is not the XML that cibadmin -Q prints: %.*s",
 			  (int)strcspn(message, "\n"), message);

@@ -27,7 +27,6 @@ static const struct {
 	{ "apcmaster", "fence_apc" },
 	{ "apcmastersnmp external/rackpdu", "fence_apc_snmp" },
 	{ "wti_nps", "fence_wti" },
-	{ "rcd_serial", "fence_rcd_serial" },
 	{ "external/sbd", "fence_sbd" },
 	{ "external/kdumpcheck", "fence_kdump" },
 	{ "null ssh external/ssh suicide meatware", "fence_dummy" },
