@@ -176,6 +176,20 @@ static void slow_takeover_is_one_message(void **state)
 	assert_int_equal(json_array_size(to), 2);
 }
 
+static void blocked_takeover_is_told_at_once(void **state)
+{
+	json_object_update_new(named("nodes", "n1"), json_pack(
+		"{s:s, s:s, s:[{s:s}]}", "state", "reforming", "fencing", "pending",
+		"fence_devices", "agent", "fence_ipmilan"));
+	restarting(true);
+	assert_int_equal(pass(100), 0);
+	json_object_set_new(named("nodes", "n1"), "fencing", json_string("blocked"));
+	assert_int_equal(pass(14), 1);
+	assert_non_null(base_json_find(last("problems"), "id", "fence_blocked"));
+	assert_string_equal(json_string_value(last("severity")), "critical");
+	assert_int_equal(pass(1000), 0);
+}
+
 static void primary_is_told_with_its_reason(void **state)
 {
 	fail_over("web", "n2", "dependency");
@@ -485,6 +499,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(slow_takeover_is_one_message),
+		TEST(blocked_takeover_is_told_at_once),
 		TEST(primary_is_told_with_its_reason),
 		TEST(endless_start_does_not_silence),
 		TEST(planned_work_is_no_news),

@@ -32,12 +32,17 @@ void alert_search_add(const struct alert_search *search, const char *list, json_
 		utf8_object_set_new(search->urgent, key, json_true());
 }
 
+/* Is a takeover in progress? One that is blocked until somebody acts is not. */
 static bool is_under_way(const struct alert_search *search)
 {
 	json_auto_t *down = alert_incidents_down(search->look->incidents);
 	const json_t *item;
 	size_t at;
 
+	json_array_foreach(search->problems, at, item)
+		if (problem_takeover(item) == TAKEOVER_STALLED &&
+		    problem_has(item, PROBLEM_LASTING))
+			return false;
 	json_array_foreach(json_object_get(search->look->status, "nodes"), at, item)
 		if (base_json_flag(item, "safe_waiting") ||
 		    base_json_is(item, "state", "reforming"))
