@@ -501,6 +501,7 @@ void problem_find_packages(const struct problem_search *search)
 
 		find_state(search, package);
 		problem_find_degraded(search, package);
+		problem_find_waiting_commits(search, package);
 		/* What an administrator does to a package under manual control is no fault. */
 		if (base_json_is(package, "state", "maintenance") || change_of(package))
 			continue;

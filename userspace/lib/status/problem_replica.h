@@ -7,6 +7,8 @@
 
 /* What the agents report. Nodes with the same text share one problem. */
 void problem_find_degraded(const struct problem_search *search, const json_t *package);
+/* In a blocked tie no score changes, and no report of an agent reaches the status. */
+void problem_find_waiting_commits(const struct problem_search *search, const json_t *package);
 /* Of a package that runs. */
 void problem_find_stranded(const struct problem_search *search, const json_t *package);
 

@@ -354,7 +354,9 @@ const struct problem_row problem_table[] = {
 	  "with the same problem are named together." },
 	{ "replica_critical", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, 0,
 	  "{object} is degraded on {part}", "For more, read " LOG " on {node}.", "",
-	  "The agent reports a problem as critical, for example because commits are blocked." },
+	  "The agent reports a problem as critical, for example because commits are blocked. Or a "
+	  "replica that may take over is silent, and cannot lose its score before the tie of two "
+	  "nodes is broken." },
 	{ "agent_call_unsupported", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "An agent of {object} on {part} made a call that Tocsin does not support",
 	  "Change the agent or its parameters; see agent-tools.rst. Then remove the record on "
