@@ -9,6 +9,7 @@ import ledger
 import needless
 import past
 import staging
+import survivors
 from world import Finding, each, instances, is_member
 
 DOWN = ("halted", "failed", "start_wait")
@@ -30,6 +31,8 @@ class Judge:
         """What must hold at every moment."""
         for older, newer in self.world.ledger.twice():
             raise Finding("runs twice", f"{older}, and {newer}")
+        if text := survivors.all_off(self.downs, self.world.nodes):
+            raise Finding("nobody left", text)
         text = self.downs.unaccounted(self.world.nodes)
         if self.player.faults.recovers and (harm := self._needless()):
             raise Finding("needless", harm)

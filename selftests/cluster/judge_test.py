@@ -9,6 +9,7 @@ import downs
 import expect
 import leaks
 import ledger
+import survivors
 
 
 def _overlaps(*lines):
@@ -135,6 +136,27 @@ def test_power_off():
         assert switches(lab, "a", "b") and lab.accounts_for("a") != checked
 
 
+def test_all_off():
+    """devices may leave no node on only if one was slow, and the nodes could not know better"""
+    def found(*notes, cut_until=200):
+        lab = _Lab("a", "b")
+        lab.downs.stage("cut", "a", "b").end = cut_until
+        for name, when, *texts in notes:
+            lab[name].logs["console"] += [(when * 1000, f"--- {text}") for text in texts]
+        return survivors.all_off(lab.downs, lab.values())
+
+    def off(name, when, asker, asked):
+        return name, when, f"switched off by {asker}, which asked at {asked}", "power off"
+
+    at_once = off("b", 110, "a", 109.9), off("a", 110.1, "b", 109.9)
+    slowly = off("b", 115, "a", 110), off("a", 117, "b", 112)
+    assert found(*at_once) and not found(at_once[0])
+    assert not found(*at_once, ("a", 120, "power on"))
+    assert not found(at_once[0], ("a", 120, "power off"))
+    assert not found(at_once[0], ("a", 120, "switched off late", "power off"))
+    assert found(*slowly, cut_until=105) and not found(*slowly)
+
+
 def test_book():
     """a command that fails may have changed the configuration or not; one that succeeds has"""
     kept, files, command = book.Book(), {}, "cmapplyconf -f -P p1.pkg"
@@ -201,5 +223,5 @@ def test_leaks():
     assert all(leaks.found(f"with {password[:-4]}") for password in leaks.PLANTED)
 
 
-TESTS = (test_runs_twice, test_node_down, test_recoveries, test_switch, test_power_off, test_book,
-         test_advice, test_refused, test_duty, test_leaks)
+TESTS = (test_runs_twice, test_node_down, test_recoveries, test_switch, test_power_off,
+         test_all_off, test_book, test_advice, test_refused, test_duty, test_leaks)
