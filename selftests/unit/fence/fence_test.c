@@ -4,6 +4,7 @@
 
 #include <fence/fence_order.h>
 
+#include <fcntl.h>
 #include <ftw.h>
 #include <poll.h>
 #include <signal.h>
@@ -149,6 +150,25 @@ static void an_agent_is_killed_at_the_deadline_and_not_started_after_it(void **s
 	assert_int_not_equal(access(path_of("started"), F_OK), 0);
 }
 
+static void an_agent_is_killed_when_its_order_is_withdrawn(void **state)
+{
+	struct pollfd alive = { .events = POLLIN };
+	struct fence_answer answer;
+	char byte;
+	int fd;
+
+	agent_set("exec >alive; echo; exec sleep 600", "");
+	assert_int_equal(mkfifo(path_of("alive"), 0600), 0);
+	fd = fence_ask(address.sun_path, run->conf, device, FENCE_OFF,
+		       base_clock_ns() + 10 * PATIENCE_NS, &answer);
+	alive.fd = open(path_of("alive"), O_RDONLY);
+	assert_int_equal(read(alive.fd, &byte, 1), 1);
+	close(fd);
+	assert_int_equal(poll(&alive, 1, 60000), 1);
+	assert_int_equal(alive.revents, POLLHUP);
+	close(alive.fd);
+}
+
 static void a_missing_socket_is_a_failure_with_a_remedy(void **state)
 {
 	struct fence_call call;
@@ -188,8 +208,10 @@ static int group_setup(void **state)
 	while (!server) {
 		int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
 
-		if (fd < 0 || fence_serve(fd, directory))
+		if (fd < 0)
 			_exit(1);
+		if (!fork())
+			_exit(fence_serve(fd, directory));
 		close(fd);
 	}
 	close(listener);
@@ -219,6 +241,7 @@ int main(void)
 		cmocka_unit_test(a_failure_is_one_line),
 		cmocka_unit_test(a_check_names_an_unknown_parameter_but_not_its_value),
 		cmocka_unit_test(an_agent_is_killed_at_the_deadline_and_not_started_after_it),
+		cmocka_unit_test(an_agent_is_killed_when_its_order_is_withdrawn),
 		cmocka_unit_test(a_missing_socket_is_a_failure_with_a_remedy),
 		cmocka_unit_test(a_measurement_lasts_until_the_device_changes),
 	};

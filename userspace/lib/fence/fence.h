@@ -56,7 +56,8 @@ struct fence_answer {
 /**
  * fence_ask - send an order; it neither waits nor allocates
  * @deadline_ns: of base_clock_ns(); the agent is not started after it, and is killed at it
- * Return: a descriptor that becomes readable with the answer, or -errno with @failure.
+ * Return: a descriptor that becomes readable with the answer, or -errno with @failure. Closing it
+ *	kills the agent.
  */
 int fence_ask(const char *socket, const struct conf *conf, const struct conf_fence_device *device,
 	      enum fence_action action, u64 deadline_ns, struct fence_answer *failure);

@@ -4,6 +4,9 @@
 
 #include <base/child.h>
 
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -118,6 +121,25 @@ static void carry_out(const struct fence_order *order, struct fence_answer *answ
 	free(output);
 }
 
+static void hangup_end(int signal)
+{
+	_exit(0);
+}
+
+/*
+ * Ends this process, and with it the agent, as soon as the client closes @fd: a request that is
+ * withdrawn must not switch anything later. Return: false if the client has gone already.
+ */
+static bool client_follow(int fd)
+{
+	struct pollfd hangup = { .fd = fd };
+
+	signal(SIGIO, hangup_end);
+	fcntl(fd, F_SETOWN, getpid());
+	fcntl(fd, F_SETFL, O_ASYNC);
+	return poll(&hangup, 1, 0) != 1;
+}
+
 int fence_serve(int fd, const char *measured_directory)
 {
 	char packet[FENCE_ORDER_MAX], reply[FENCE_ANSWER_MAX];
@@ -130,13 +152,14 @@ int fence_serve(int fd, const char *measured_directory)
 		fputs("the standard input has no order for a fence agent\n", stderr);
 		return 1;
 	}
+	if (!client_follow(fd))
+		return 0;
 	carry_out(&order, &answer);
 	/* The answer to "off" does not wait for a disk. */
 	if (answer.state == FENCE_IS_ON)
 		answer.stop_ms = fence_measured_load(measured_directory, order.digest);
 	base_str_print(reply, sizeof(reply), "%s %u %s", fence_state_names[answer.state],
 		       answer.stop_ms, answer.text);
-	/* Nobody listens any more if a check has given way to a request to switch off. */
 	send(fd, reply, strlen(reply), MSG_NOSIGNAL);
 	return 0;
 }

@@ -182,7 +182,7 @@ static const struct event_kind event_kinds[] = {
 	{ "fence-device-down", "999080d616d04bdda70bc8bfc4858fa4", LOG_WARNING,
 	  "peer, agent, why",
 	  "Fence device @TOCSIN_AGENT@ of node @TOCSIN_PEER@ fails",
-	  "Two checks in a row have failed, or have said that the running node is off.",
+	  "A check has failed, or has said that the running node is off.",
 	  "Check the network to the device, and its FENCE_PARAM lines.", NULL },
 	{ "fence-device-up", "bac922f4fb314a36aa9662f05b80c1b9", LOG_INFO,
 	  "peer, agent",

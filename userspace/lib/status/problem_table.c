@@ -120,8 +120,8 @@ const struct problem_row problem_table[] = {
 	  "Fence device {part} of {object} fails for {node}",
 	  "Check the network from {node} to the device, and its FENCE_PARAM lines; see "
 	  "fencing.rst.", "",
-	  "Two checks in a row have failed, or have said that the running node is off. A takeover "
-	  "would use the node's other device, or rely on the lease." },
+	  "The last check has failed, or has said that the running node is off. A takeover would "
+	  "use the node's other device, or rely on the lease." },
 	{ "fence_impossible", PROBLEM_WARNING, "node", TAKEOVER_DOUBTFUL,
 	  PROBLEM_REDUNDANCY | PROBLEM_LASTING,
 	  "{node} cannot switch {object} off, so it could not take over after a sudden failure",

@@ -1,29 +1,28 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The regular check of fence devices.  Some agents say "off" of a machine that they cannot find,
- * so a device is trusted only from an answer "on" until it says "off" of a node that runs.  One
- * that has failed a drill is not trusted at all.
+ * The checks of fence devices.  Some agents say "off" of a machine that they cannot find, so a
+ * device is trusted only from an answer "on" until it says "off" of a node that runs.
  */
 #include "cmcld_target.h"
+
+#include <time.h>
 
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_publish.h"
 
-#define PERIOD_NS	(60 * BASE_NS_PER_S)
-/* All other nodes check a device, and together they ask it no more often than this. */
-#define SPACING_NS	(20 * BASE_NS_PER_S)
-/* In a cluster of two, the pause after the first answer. Each further answer doubles it. */
-#define FIRST_PAUSE_NS	BASE_NS_PER_S
-#define RECHECK_NS	(2 * BASE_NS_PER_S)
-/* A BMC may be busy, and a node that has just lost its power still counts as heard. */
-#define DOUBTS_MAX	2
+/* The cluster makes one check in this time. A vCenter locks an account after 5 failures. */
+#define TURN_S		60
+/* After a start or a change all nodes check, and each check gets this time for itself. */
+#define SPACING_NS	(2 * BASE_NS_PER_S)
+/* Beyond MEMBER_TIMEOUT, until a node that has lost its power is known to be silent. */
+#define DOUBT_NS	(2 * BASE_NS_PER_S)
 /* From the command until the machine stands still, unless a drill has measured the device. */
 #define ASSUMED_STOP_NS	(3 * BASE_NS_PER_S)
 
 void cmcld_device_tell(struct cmcld *cmcld, const struct cmcld_target *target)
 {
-	u8 count = cmcld_target_node(cmcld, target)->fence_count;
+	u8 count = cmcld_target_count(cmcld, target);
 	struct member_event event = {
 		.type = MEMBER_EVENT_DEVICE, .device = { .id = target->id, .exists = count },
 	};
@@ -41,7 +40,7 @@ void cmcld_device_tell(struct cmcld *cmcld, const struct cmcld_target *target)
 static void state_set(struct cmcld *cmcld, struct cmcld_target *target,
 		      enum cmcld_device_state state, const char *why)
 {
-	struct cmcld_device_status *status = &cmcld_target_asked(target)->status;
+	struct cmcld_device_status *status = &target->device[target->order.device].status;
 	const char *node = cmcld_node_name(cmcld, target->id);
 	const char *agent = cmcld_target_agent(cmcld, target);
 	enum cmcld_device_state before = status->state;
@@ -50,6 +49,7 @@ static void state_set(struct cmcld *cmcld, struct cmcld_target *target,
 	status->disproved = false;
 	base_str_print(status->why, sizeof(status->why), "%s", why);
 	cmcld_publish_mark(cmcld);
+	cmcld_device_tell(cmcld, target);
 	if (state == before || (state == CMCLD_DEVICE_UP && before == CMCLD_DEVICE_UNKNOWN))
 		return;
 	if (state == CMCLD_DEVICE_UP) {
@@ -62,113 +62,84 @@ static void state_set(struct cmcld *cmcld, struct cmcld_target *target,
 	}
 }
 
-/*
- * The median of three checks, or the faster of two. One slow check would otherwise lengthen the
- * partner's wait in a tie by up to minutes.
- */
-static u64 usual_ns(struct cmcld_device *device, u64 newest_ns)
+void cmcld_device_checked(struct cmcld *cmcld, struct cmcld_target *target,
+			  const struct fence_answer *answer)
 {
-	u64 *took_ns = device->took_ns, low_ns, high_ns;
+	struct cmcld_device *device = &target->device[target->order.device];
+	u64 now_ns = base_clock_ns(), asking_ns = now_ns - target->order.begun_ns;
 
-	took_ns[2] = took_ns[1];
-	took_ns[1] = took_ns[0];
-	took_ns[0] = newest_ns;
-	if (!took_ns[1])
-		return newest_ns;
-	if (!took_ns[2])
-		return newest_ns < took_ns[1] ? newest_ns : took_ns[1];
-	low_ns = took_ns[1] < took_ns[2] ? took_ns[1] : took_ns[2];
-	high_ns = took_ns[1] + took_ns[2] - low_ns;
-	return newest_ns < low_ns ? low_ns : newest_ns > high_ns ? high_ns : newest_ns;
-}
-
-/* An agent asks for the state before it switches, so it needs up to two such answers' time. */
-static void on_take(struct cmcld *cmcld, struct cmcld_target *target, u32 stop_ms)
-{
-	struct cmcld_device *device = cmcld_target_asked(target);
-	u64 asking_ns = usual_ns(device, base_clock_ns() - target->order.begun_ns);
-	u64 measured_ns = stop_ms * BASE_NS_PER_MS;
-
-	device->doubts = 0;
-	if (device->pause_ns < PERIOD_NS)
-		device->pause_ns = 2 * device->pause_ns ?: FIRST_PAUSE_NS;
-	device->status.measured = stop_ms;
-	if (stop_ms)
-		device->status.stop_ns = measured_ns > asking_ns ? measured_ns : asking_ns;
-	else
-		device->status.stop_ns = 2 * asking_ns + ASSUMED_STOP_NS;
-	state_set(cmcld, target, CMCLD_DEVICE_UP, "");
-}
-
-static void distrust(struct cmcld *cmcld, struct cmcld_target *target, const char *why)
-{
-	struct cmcld_device *device = cmcld_target_asked(target);
-
-	device->doubts = 0;
-	device->status.stop_ns = 0;
-	device->status.measured = false;
-	state_set(cmcld, target, CMCLD_DEVICE_WRONG, why);
-}
-
-void cmcld_device_answer(struct cmcld *cmcld, struct cmcld_target *target,
-			 const struct fence_answer *answer)
-{
-	struct cmcld_device *device = cmcld_target_asked(target);
-
-	if (!device)
-		return;
+	device->check_ns = CMCLD_NEVER;
 	if (answer->stop_ms == FENCE_DISPROVED) {
-		distrust(cmcld, target, FENCE_DISPROVED_WHY);
+		device->status.stop_ns = device->status.measured = 0;
+		state_set(cmcld, target, CMCLD_DEVICE_WRONG, FENCE_DISPROVED_WHY);
 		device->status.disproved = true;
 	} else if (answer->state == FENCE_IS_ON) {
-		on_take(cmcld, target, answer->stop_ms);
-	} else if (!target->heard || target->heard != target->order.heard) {
-		device->doubts = 0;
-	} else if (device->doubts + 1 < DOUBTS_MAX) {
-		device->doubts++;
-	} else if (answer->state == FENCE_IS_OFF) {
-		distrust(cmcld, target, "it says that the node is off, but the node runs");
+		device->status.measured = answer->stop_ms;
+		device->status.stop_ns = answer->stop_ms ? answer->stop_ms * BASE_NS_PER_MS :
+							   2 * asking_ns + ASSUMED_STOP_NS;
+		state_set(cmcld, target, CMCLD_DEVICE_UP, "");
 	} else {
-		device->doubts = 0;
-		state_set(cmcld, target, CMCLD_DEVICE_DOWN, answer->text);
+		target->doubt = *answer;
+		target->doubt_ns = now_ns + cmcld->conf->cluster.member_timeout_ns + DOUBT_NS;
 	}
-	cmcld_device_tell(cmcld, target);
 }
 
-static u64 pause_ns(const struct cmcld *cmcld, const struct cmcld_target *target)
+void cmcld_device_blame(struct cmcld *cmcld, struct cmcld_target *target)
 {
-	const struct conf_cluster *cluster = &cmcld->conf->cluster;
-	u64 spaced_ns = (cluster->node_count - 1U) * SPACING_NS;
-	u64 early_ns = PERIOD_NS;
-	bool all_up = true;
+	struct cmcld_device_status *status = &target->device[target->order.device].status;
 
-	for (u8 i = 0; i < cmcld_target_node(cmcld, target)->fence_count; i++) {
-		const struct cmcld_device *device = &target->device[i];
-
-		if (device->doubts)
-			return cluster->member_timeout_ns + RECHECK_NS;
-		all_up &= device->status.state == CMCLD_DEVICE_UP;
-		early_ns = device->pause_ns < early_ns ? device->pause_ns : early_ns;
-	}
-	if (target->heard && !all_up)
-		return spaced_ns;
-	/* The first checks fall into a boot and are slow, and a takeover waits by their time. */
-	if (target->heard && cluster->node_count == 2)
-		return early_ns;
-	return spaced_ns < PERIOD_NS ? PERIOD_NS : spaced_ns;
-}
-
-void cmcld_device_step(struct cmcld *cmcld, struct cmcld_target *target)
-{
-	u8 count = cmcld_target_node(cmcld, target)->fence_count;
-
-	for (u8 i = 0; i < count; i++) {
-		if (target->done >> i & 1)
-			continue;
-		target->done |= (u8)(1U << i);
-		cmcld_target_ask(cmcld, target, i, FENCE_STATUS);
+	target->doubt_ns = 0;
+	if (target->doubt.state != FENCE_IS_OFF) {
+		state_set(cmcld, target, CMCLD_DEVICE_DOWN, target->doubt.text);
 		return;
 	}
-	cmcld_target_aim(target, CMCLD_GOAL_CHECK,
-			 count ? base_clock_ns() + pause_ns(cmcld, target) : CMCLD_NEVER);
+	status->stop_ns = status->measured = 0;
+	state_set(cmcld, target, CMCLD_DEVICE_WRONG,
+		  "it says that the node is off, but the node runs");
+}
+
+/* ---- when ---- */
+
+static u64 own_position(const struct cmcld *cmcld)
+{
+	return (u64)(conf_node_by_id(cmcld->conf, cmcld->self) - cmcld->conf->cluster.node);
+}
+
+void cmcld_device_renew(const struct cmcld *cmcld, struct cmcld_target *target)
+{
+	u64 ahead = own_position(cmcld) * (cmcld->conf->cluster.node_count - 1U) *
+		    cmcld_target_count(cmcld, target);
+
+	target->doubt_ns = 0;
+	for (u8 i = 0; i < CONF_FENCE_DEVICES_MAX; i++)
+		target->device[i].check_ns = base_clock_ns() + ahead * SPACING_NS;
+}
+
+static void next_check(struct cmcld *cmcld)
+{
+	struct cmcld_power *power = cmcld->power;
+
+	for (int left = FENCE_CALLS_MAX; left; left--) {
+		struct cmcld_target *target = &power->target[power->turn / CONF_FENCE_DEVICES_MAX];
+		u8 device = power->turn % CONF_FENCE_DEVICES_MAX;
+
+		power->turn = (power->turn + 1) % FENCE_CALLS_MAX;
+		if (target->heard && device < cmcld_target_count(cmcld, target)) {
+			target->device[device].check_ns = 0;
+			return;
+		}
+	}
+}
+
+/* The nodes take turns by the time of day. Half a turn is skipped, lest one be taken twice. */
+void cmcld_device_turn(struct cmcld *cmcld, u64 now_ns)
+{
+	u64 round_s = cmcld->conf->cluster.node_count * (u64)TURN_S, since_s;
+
+	if (now_ns < cmcld->power->turn_ns)
+		return;
+	if (cmcld->power->turn_ns)
+		next_check(cmcld);
+	since_s = ((u64)time(NULL) + TURN_S / 2 - own_position(cmcld) * TURN_S) % round_s;
+	cmcld->power->turn_ns = now_ns + (TURN_S / 2 + round_s - since_s) * BASE_NS_PER_S;
 }

@@ -11,13 +11,6 @@
 #include "cmcld_publish.h"
 #include "cmcld_target.h"
 
-/* Each is a process of Python. */
-#define CHECKS_MAX	4
-
-#define for_each_target(target, power) \
-	for (typeof(&(power)->target[0]) target = (power)->target; \
-	     target < (power)->target + CONF_NODES_MAX; target++)
-
 static struct cmcld_target *target_find(const struct cmcld *cmcld, u16 id)
 {
 	for_each_target(target, cmcld->power)
@@ -26,44 +19,23 @@ static struct cmcld_target *target_find(const struct cmcld *cmcld, u16 id)
 	return NULL;
 }
 
-const struct conf_node *cmcld_target_node(const struct cmcld *cmcld,
-					  const struct cmcld_target *target)
+u8 cmcld_target_count(const struct cmcld *cmcld, const struct cmcld_target *target)
 {
-	return conf_node_by_id(cmcld->conf, target->id);
+	return target->id ? conf_node_by_id(cmcld->conf, target->id)->fence_count : 0;
 }
 
-struct cmcld_device *cmcld_target_asked(struct cmcld_target *target)
+static const struct conf_fence_device *configured(const struct cmcld *cmcld,
+						  const struct cmcld_target *target, u8 device)
 {
-	struct cmcld_device *device = &target->device[target->order.device];
-
-	return device->digest == target->order.digest ? device : NULL;
+	return &conf_node_by_id(cmcld->conf, target->id)->fence[device];
 }
 
 const char *cmcld_target_agent(const struct cmcld *cmcld, const struct cmcld_target *target)
 {
-	const struct conf_node *node = cmcld_target_node(cmcld, target);
-
-	return target->order.device < node->fence_count ?
-	       conf_fence_name(cmcld->conf, &node->fence[target->order.device]) : "-";
-}
-
-void cmcld_target_aim(struct cmcld_target *target, enum cmcld_goal goal, u64 due_ns)
-{
-	target->goal = goal;
-	target->due_ns = due_ns;
-	target->done = 0;
+	return conf_fence_name(cmcld->conf, configured(cmcld, target, target->order.device));
 }
 
 /* ---- orders ---- */
-
-static void answer_give(struct cmcld *cmcld, struct cmcld_target *target,
-			const struct fence_answer *answer)
-{
-	if (target->goal == CMCLD_GOAL_CHECK)
-		cmcld_device_answer(cmcld, target, answer);
-	else
-		cmcld_switch_answer(cmcld, target, answer);
-}
 
 static void order_close(const struct cmcld *cmcld, struct cmcld_target *target)
 {
@@ -75,7 +47,7 @@ static void order_close(const struct cmcld *cmcld, struct cmcld_target *target)
 }
 
 void cmcld_target_ask(struct cmcld *cmcld, struct cmcld_target *target, u8 device,
-		      enum fence_action action)
+		      enum fence_action action, cmcld_answer_fn *answered)
 {
 	struct epoll_event readable = { .events = EPOLLIN, .data.ptr = target };
 	u64 now_ns = base_clock_ns();
@@ -83,17 +55,16 @@ void cmcld_target_ask(struct cmcld *cmcld, struct cmcld_target *target, u8 devic
 	struct fence_answer failure;
 
 	target->order = (struct cmcld_order){
-		.action = action, .device = device, .digest = target->device[device].digest,
-		.heard = target->heard, .begun_ns = now_ns, .end_ns = deadline_ns + FENCE_ANSWER_NS,
+		.device = device, .answered = answered,
+		.begun_ns = now_ns, .end_ns = deadline_ns + FENCE_ANSWER_NS,
 		.fd = fence_ask(cmcld->power->socket, cmcld->conf,
-				&cmcld_target_node(cmcld, target)->fence[device], action,
-				deadline_ns, &failure),
+				configured(cmcld, target, device), action, deadline_ns, &failure),
 	};
 	/* If the descriptor cannot be watched, the answer is read at the order's end. */
 	if (target->order.fd >= 0)
 		epoll_ctl(cmcld->power->orders, EPOLL_CTL_ADD, target->order.fd, &readable);
 	else
-		answer_give(cmcld, target, &failure);
+		answered(cmcld, target, &failure);
 }
 
 static void order_end(struct cmcld *cmcld, struct cmcld_target *target)
@@ -102,37 +73,68 @@ static void order_end(struct cmcld *cmcld, struct cmcld_target *target)
 
 	fence_answer_read(target->order.fd, &answer);
 	order_close(cmcld, target);
-	answer_give(cmcld, target, &answer);
+	target->order.answered(cmcld, target, &answer);
 }
 
-/* When the target's order ends, or it takes its next step. */
-static u64 next_ns(const struct cmcld_power *power, const struct cmcld_target *own)
+static void check_cancel(const struct cmcld *cmcld, struct cmcld_target *target)
 {
-	unsigned int checks = 0;
+	if (target->order.answered == cmcld_device_checked)
+		order_close(cmcld, target);
+}
 
-	if (!own->id)
-		return CMCLD_NEVER;
-	if (own->order.fd >= 0)
-		return own->order.end_ns;
-	if (own->goal != CMCLD_GOAL_CHECK || own->due_ns == CMCLD_NEVER)
-		return own->due_ns;
+/* ---- steps ---- */
+
+enum step_kind { STEP_END, STEP_OFF, STEP_BLAME, STEP_ON, STEP_CHECK };
+
+struct step {
+	u64 at_ns;
+	enum step_kind kind;
+	u8 device;
+};
+
+static bool is_idle(struct cmcld_power *power)
+{
 	for_each_target(target, power)
-		checks += target->id && target->goal == CMCLD_GOAL_CHECK && target->order.fd >= 0;
-	return checks < CHECKS_MAX ? own->due_ns : CMCLD_NEVER;
+		if (target->id && (target->order.fd >= 0 || target->requested))
+			return false;
+	return true;
+}
+
+/* Some devices admit one login at a time, so a check waits for all other orders. */
+static struct step next_step(const struct cmcld *cmcld, const struct cmcld_target *target)
+{
+	struct step next = { .at_ns = CMCLD_NEVER };
+
+	if (!target->id)
+		return next;
+	if (target->order.fd >= 0)
+		return (struct step){ .at_ns = target->order.end_ns, .kind = STEP_END };
+	if (target->requested)
+		return (struct step){ .kind = STEP_OFF };
+	if (target->doubt_ns)
+		return (struct step){ .at_ns = target->doubt_ns, .kind = STEP_BLAME };
+	for (u8 i = 0; i < cmcld_target_count(cmcld, target); i++) {
+		const struct cmcld_device *device = &target->device[i];
+
+		if (device->owed && device->on_ns < next.at_ns)
+			next = (struct step){ device->on_ns, STEP_ON, i };
+		if (target->heard && device->check_ns < next.at_ns && is_idle(cmcld->power))
+			next = (struct step){ device->check_ns, STEP_CHECK, i };
+	}
+	return next;
 }
 
 static void timer_set(struct cmcld *cmcld)
 {
-	u64 first_ns = CMCLD_NEVER;
+	u64 first_ns = cmcld->power->turn_ns, now_ns = base_clock_ns();
 
 	for_each_target(target, cmcld->power) {
-		u64 at_ns = next_ns(cmcld->power, target);
+		u64 at_ns = next_step(cmcld, target).at_ns;
 
 		first_ns = at_ns < first_ns ? at_ns : first_ns;
 	}
-	if (first_ns != CMCLD_NEVER && first_ns < base_clock_ns())
-		first_ns = base_clock_ns();
-	cmcld_loop_timer_set(cmcld->loop, cmcld->power->timer, first_ns);
+	cmcld_loop_timer_set(cmcld->loop, cmcld->power->timer,
+			     first_ns < now_ns ? now_ns : first_ns);
 }
 
 static void on_timer(void *arg, u64 now_ns)
@@ -141,15 +143,23 @@ static void on_timer(void *arg, u64 now_ns)
 
 	if (cmcld_member_left(cmcld))
 		return;
+	cmcld_device_turn(cmcld, now_ns);
 	for_each_target(target, cmcld->power) {
-		if (next_ns(cmcld->power, target) > now_ns)
+		struct step step = next_step(cmcld, target);
+
+		if (step.at_ns > now_ns)
 			continue;
-		if (target->order.fd >= 0)
+		if (step.kind == STEP_END)
 			order_end(cmcld, target);
-		else if (target->goal == CMCLD_GOAL_CHECK)
-			cmcld_device_step(cmcld, target);
+		else if (step.kind == STEP_OFF)
+			cmcld_switch_off(cmcld, target);
+		else if (step.kind == STEP_BLAME)
+			cmcld_device_blame(cmcld, target);
+		else if (step.kind == STEP_ON)
+			cmcld_switch_on(cmcld, target, step.device);
 		else
-			cmcld_switch_step(cmcld, target);
+			cmcld_target_ask(cmcld, target, step.device, FENCE_STATUS,
+					 cmcld_device_checked);
 	}
 	timer_set(cmcld);
 }
@@ -174,6 +184,8 @@ void cmcld_power_off(struct cmcld *cmcld, const struct core_member *peer, bool t
 
 	core_assert(target);
 	order_close(cmcld, target);
+	for_each_target(other, cmcld->power)
+		check_cancel(cmcld, other);
 	if (target->lost != peer->incarnation || !target->failed) {
 		target->lost = peer->incarnation;
 		target->asked_ns = base_clock_ns();
@@ -182,7 +194,9 @@ void cmcld_power_off(struct cmcld *cmcld, const struct core_member *peer, bool t
 	}
 	target->tie = tie;
 	target->left_off = false;
-	cmcld_target_aim(target, CMCLD_GOAL_OFF, 0);
+	target->requested = true;
+	target->done = 0;
+	target->doubt_ns = 0;
 	timer_set(cmcld);
 }
 
@@ -192,18 +206,19 @@ void cmcld_power_kernel_event(struct cmcld *cmcld, const struct core_event *even
 
 	if (!target)
 		return;
-	if (event->type == CORE_EVENT_PEER_SILENT || event->type == CORE_EVENT_PEER_GASP)
-		target->heard = 0;
-	if (event->type != CORE_EVENT_PEER_HEARD || target->heard == event->incarnation)
-		return;
-	target->heard = event->incarnation;
-	target->left_off = false;
-	if (target->goal == CMCLD_GOAL_OFF)
-		return;
-	target->failed = false;
-	/* A new check would not be trusted any more than the one that is under way. */
-	if (target->goal == CMCLD_GOAL_CHECK && target->order.fd < 0)
-		cmcld_target_aim(target, CMCLD_GOAL_CHECK, 0);
+	if (event->type == CORE_EVENT_PEER_SILENT || event->type == CORE_EVENT_PEER_GASP) {
+		target->heard = target->doubt_ns = 0;
+		check_cancel(cmcld, target);
+	} else if (event->type == CORE_EVENT_PEER_HEARD && target->heard != event->incarnation) {
+		target->heard = event->incarnation;
+		target->is_off = target->left_off = false;
+		target->failed &= target->requested;
+		if (target->requested && cmcld_switch_is_void(target))
+			order_close(cmcld, target);
+		if (target->newest != target->heard)
+			cmcld_device_renew(cmcld, target);
+		target->newest = target->heard;
+	}
 	timer_set(cmcld);
 }
 
@@ -291,28 +306,20 @@ void cmcld_power_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snap
 
 /* ---- the configuration ---- */
 
-/* A request to switch off goes on, because the membership must learn of its end. */
+/* After a change a request to switch off begins again, and an "on" that is owed remains so. */
 static void target_configure(struct cmcld *cmcld, struct cmcld_target *target)
 {
-	const struct conf_node *node = cmcld_target_node(cmcld, target);
-	const struct cmcld_device before[CONF_FENCE_DEVICES_MAX] = {
-		target->device[0], target->device[1]
-	};
-	bool changed = false;
-
 	for (u8 i = 0; i < CONF_FENCE_DEVICES_MAX; i++) {
-		u64 digest = i < node->fence_count ?
-			     conf_fence_digest(cmcld->conf, &node->fence[i]) : 0;
+		struct cmcld_device *device = &target->device[i];
+		u64 digest = i < cmcld_target_count(cmcld, target) ?
+			     conf_fence_digest(cmcld->conf, configured(cmcld, target, i)) : 0;
 
-		changed |= digest != before[i].digest;
-		target->device[i] = (struct cmcld_device){ .digest = digest };
-		for (u8 k = 0; k < CONF_FENCE_DEVICES_MAX; k++)
-			if (before[k].digest == digest)
-				target->device[i] = before[k];
-	}
-	if (changed && target->goal == CMCLD_GOAL_CHECK) {
+		if (digest == device->digest)
+			continue;
+		*device = (struct cmcld_device){ .digest = digest, .owed = digest && device->owed };
 		order_close(cmcld, target);
-		cmcld_target_aim(target, CMCLD_GOAL_CHECK, 0);
+		target->done = 0;
+		cmcld_device_renew(cmcld, target);
 	}
 }
 
@@ -334,9 +341,7 @@ void cmcld_power_configure(struct cmcld *cmcld)
 			continue;
 		if (!target) {
 			target = target_find(cmcld, 0);
-			*target = (struct cmcld_target){
-				.id = id, .due_ns = CMCLD_NEVER, .order.fd = -1,
-			};
+			*target = (struct cmcld_target){ .id = id, .order.fd = -1 };
 		}
 		target_configure(cmcld, target);
 	}

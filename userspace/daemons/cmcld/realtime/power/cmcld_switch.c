@@ -7,11 +7,15 @@
 #include "cmcld_hold.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
+#include "cmcld_nodes.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 
-#define ON_ATTEMPTS	3
+/* The pause doubles, so the last attempt comes after ten minutes. */
+#define ON_ATTEMPTS	7
 #define ON_RETRY_NS	(10 * BASE_NS_PER_S)
+/* A BMC may refuse "on" just after "off", so the first failures are not reported. */
+#define ON_QUIET	2
 
 /* ---- off ---- */
 
@@ -36,9 +40,7 @@ static void off_end(struct cmcld *cmcld, struct cmcld_target *target,
 	struct member_event event = { .type = MEMBER_EVENT_POWER, .power = { target->id, result } };
 
 	/* The membership may ask again from within the event. */
-	if (target->goal == CMCLD_GOAL_OFF)
-		cmcld_target_aim(target, CMCLD_GOAL_CHECK,
-				 base_clock_ns() + cmcld->conf->cluster.fencing.timeout_ns);
+	target->requested = false;
 	cmcld_publish_mark(cmcld);
 	cmcld_member_event(cmcld, &event);
 }
@@ -66,29 +68,28 @@ static void left_off_set(struct cmcld *cmcld, struct cmcld_target *target, const
 	cmcld_publish_mark(cmcld);
 }
 
-/*
- * Somebody may have switched a machine off to work on it, so one that was found off stays off.
- * But a request that has failed may have taken effect all the same.
- */
+/* Somebody may have switched a machine off to work on it, so one that was found off stays off. */
 static void off_confirm(struct cmcld *cmcld, struct cmcld_target *target, bool was_off)
 {
 	const char *node = cmcld_node_name(cmcld, target->id);
 	const char *agent = cmcld_target_agent(cmcld, target);
 	u64 took_ns = base_clock_ns() - target->asked_ns;
+	bool owed = false;
 
 	cmcld_log(LOG_WARNING, "Node %s %s; %s took %" PRIu64 " ms", node,
 		  was_off ? "was off already" : "is switched off", agent,
 		  (u64)(took_ns / BASE_NS_PER_MS));
 	cmcld_event("fence-off", "peer=%s agent=%s took_ns=%" PRIu64 " was_off=%d", node, agent,
 		    took_ns, was_off);
-	target->switched = target->order.device;
-	target->attempts = 0;
-	if (was_off && !*target->why)
+	for (u8 i = 0; i < CONF_FENCE_DEVICES_MAX; i++) {
+		target->device[i].on_ns = target->device[i].attempts = 0;
+		owed |= target->device[i].owed;
+	}
+	if (!cmcld->conf->cluster.fencing.power_on)
+		left_off_set(cmcld, target, "it is off, and FENCE_POWER_ON is no");
+	else if (!owed)
 		left_off_set(cmcld, target, "it was off already when it was to be switched off");
-	else if (!cmcld->conf->cluster.fencing.power_on)
-		left_off_set(cmcld, target, "it was switched off, and FENCE_POWER_ON is no");
-	else
-		cmcld_target_aim(target, CMCLD_GOAL_ON, 0);
+	target->is_off = true;
 	target->failed = false;
 	off_end(cmcld, target, MEMBER_POWER_OFF);
 }
@@ -98,7 +99,7 @@ static int device_choose(const struct cmcld *cmcld, const struct cmcld_target *t
 {
 	int chosen = -1;
 
-	for (u8 i = cmcld_target_node(cmcld, target)->fence_count; i--; )
+	for (u8 i = cmcld_target_count(cmcld, target); i--; )
 		if (!(target->done >> i & 1) &&
 		    (chosen < 0 || target->device[i].status.state == CMCLD_DEVICE_UP ||
 		     target->device[chosen].status.state != CMCLD_DEVICE_UP))
@@ -107,22 +108,52 @@ static int device_choose(const struct cmcld *cmcld, const struct cmcld_target *t
 }
 
 /* A device may take long to fail. Meanwhile a partner may be back, or an excluded node rebooted. */
-static bool off_withdraw(struct cmcld *cmcld, struct cmcld_target *target)
+bool cmcld_switch_is_void(const struct cmcld_target *target)
 {
-	if (!target->heard || target->tie != (target->heard == target->lost))
-		return false;
-	cmcld_log(LOG_NOTICE, "Node %s is not switched off: its heartbeats arrive again",
-		  cmcld_node_name(cmcld, target->id));
-	target->failed = false;
-	off_end(cmcld, target, MEMBER_POWER_FAILED);
-	return true;
+	return target->heard && target->tie == (target->heard == target->lost);
 }
 
-static void off_step(struct cmcld *cmcld, struct cmcld_target *target)
+static void why_set(struct cmcld *cmcld, struct cmcld_target *target, const char *why)
+{
+	base_str_print(target->why, sizeof(target->why), "%s: %s",
+		       cmcld_target_agent(cmcld, target), why);
+}
+
+static void off_answered(struct cmcld *cmcld, struct cmcld_target *target,
+			 const struct fence_answer *answer)
+{
+	if (answer->state == FENCE_IS_OFF || answer->state == FENCE_WAS_OFF)
+		off_confirm(cmcld, target, answer->state == FENCE_WAS_OFF);
+	else
+		why_set(cmcld, target, answer->text);
+}
+
+/* "off" directly follows an "on", so that it never waits for a device that is out of reach. */
+static void off_asked(struct cmcld *cmcld, struct cmcld_target *target,
+		      const struct fence_answer *answer)
+{
+	struct cmcld_device *device = &target->device[target->order.device];
+
+	if (answer->stop_ms == FENCE_DISPROVED) {
+		why_set(cmcld, target, FENCE_DISPROVED_WHY);
+	} else if (answer->state == FENCE_IS_ON) {
+		cmcld_device_checked(cmcld, target, answer);
+		device->owed = true;
+		device->on_ns = device->attempts = 0;
+		cmcld_target_ask(cmcld, target, target->order.device, FENCE_OFF, off_answered);
+	} else if (answer->state != FENCE_IS_OFF) {
+		why_set(cmcld, target, answer->text);
+	} else if (!device->status.stop_ns) {
+		why_set(cmcld, target, "it says off, but has not said on while the node ran");
+	} else {
+		off_confirm(cmcld, target, true);
+	}
+}
+
+void cmcld_switch_off(struct cmcld *cmcld, struct cmcld_target *target)
 {
 	const char *node = cmcld_node_name(cmcld, target->id);
 	int device = device_choose(cmcld, target);
-	bool begins = !target->done && !target->failed && !*target->why;
 
 	if (!target->done && !target->tie && has_nothing(cmcld, target->id)) {
 		cmcld_log(LOG_INFO, "Node %s is not switched off: it had no package and no hold",
@@ -130,101 +161,93 @@ static void off_step(struct cmcld *cmcld, struct cmcld_target *target)
 		off_end(cmcld, target, MEMBER_POWER_NEEDLESS);
 		return;
 	}
-	if (off_withdraw(cmcld, target))
+	if (cmcld_switch_is_void(target)) {
+		cmcld_log(LOG_NOTICE, "Node %s is not switched off: its heartbeats arrive again",
+			  node);
+		target->failed = false;
+		off_end(cmcld, target, MEMBER_POWER_FAILED);
 		return;
-	if (begins) {
+	}
+	if (!target->done && !target->failed) {
 		cmcld_log(LOG_WARNING, "Switching node %s off, %s", node,
 			  target->tie ? "to break the tie" : "before its takeover");
 		cmcld_event("fence-begin", "peer=%s incarnation=%016" PRIx64 " tie=%d", node,
 			    target->lost, target->tie);
 	}
 	if (device < 0) {
-		if (!*target->why)
+		if (!target->done)
 			base_str_copy(target->why, sizeof(target->why), "it has no FENCE_AGENT");
 		off_fail(cmcld, target);
 		return;
 	}
 	target->done |= (u8)(1U << device);
-	cmcld_target_ask(cmcld, target, (u8)device,
-			 target->device[device].status.stop_ns ? FENCE_OFF : FENCE_STATUS);
-}
-
-static void off_answer(struct cmcld *cmcld, struct cmcld_target *target,
-		       const struct fence_answer *answer)
-{
-	bool asks = target->order.action == FENCE_STATUS;
-
-	if (!asks && (answer->state == FENCE_IS_OFF || answer->state == FENCE_WAS_OFF)) {
-		off_confirm(cmcld, target, answer->state == FENCE_WAS_OFF);
-	} else if (asks && answer->stop_ms == FENCE_DISPROVED) {
-		base_str_print(target->why, sizeof(target->why), "%s: " FENCE_DISPROVED_WHY,
-			       cmcld_target_agent(cmcld, target));
-	} else if (asks && answer->state == FENCE_IS_ON && cmcld_target_asked(target)) {
-		cmcld_device_answer(cmcld, target, answer);
-		if (!off_withdraw(cmcld, target))
-			cmcld_target_ask(cmcld, target, target->order.device, FENCE_OFF);
-	} else {
-		base_str_print(target->why, sizeof(target->why), "%s: %s",
-			       cmcld_target_agent(cmcld, target), answer->state != FENCE_IS_OFF ?
-			       answer->text :
-			       "it says off, but has not said on while the node ran");
-	}
+	cmcld_target_ask(cmcld, target, (u8)device, FENCE_STATUS, off_asked);
 }
 
 /* ---- on ---- */
 
-static void on_step(struct cmcld *cmcld, struct cmcld_target *target)
+/*
+ * Killing an agent does not cancel an "off" that its device has accepted. So the debt lasts until
+ * the machine has been found off and switched on, or the attempts are used up.
+ */
+static void on_later(struct cmcld_device *device)
 {
-	const struct core_view *view = cmcld_member_view(cmcld);
-	u64 now_ns = base_clock_ns();
-
-	if ((target->heard && target->heard != target->lost) ||
-	    target->switched >= cmcld_target_node(cmcld, target)->fence_count)
-		cmcld_target_aim(target, CMCLD_GOAL_CHECK, now_ns);
-	else if (!view || core_view_holds(view, target->id, target->lost) ||
-		 cmcld_member_waiting(cmcld, target->id, now_ns))
-		target->due_ns = now_ns + cmcld->conf->cluster.member_timeout_ns;
-	else
-		cmcld_target_ask(cmcld, target, target->switched, FENCE_ON);
+	device->on_ns = base_clock_ns() + (ON_RETRY_NS << device->attempts);
+	device->owed = ++device->attempts < ON_ATTEMPTS;
 }
 
-static void on_answer(struct cmcld *cmcld, struct cmcld_target *target,
-		      const struct fence_answer *answer)
+static void on_answered(struct cmcld *cmcld, struct cmcld_target *target,
+			const struct fence_answer *answer)
 {
+	struct cmcld_device *device = &target->device[target->order.device];
 	const char *node = cmcld_node_name(cmcld, target->id);
 	const char *agent = cmcld_target_agent(cmcld, target);
-	u64 now_ns = base_clock_ns();
 	char why[FENCE_TEXT_MAX];
 
-	if (answer->state != FENCE_IS_ON && ++target->attempts < ON_ATTEMPTS) {
-		target->due_ns = now_ns + ON_RETRY_NS;
-		return;
-	}
-	cmcld_target_aim(target, CMCLD_GOAL_CHECK, now_ns + ON_RETRY_NS);
-	if (answer->state == FENCE_IS_ON) {
+	if (answer->state == FENCE_IS_ON && device->said_off) {
+		device->owed = target->is_off = target->left_off = false;
+		cmcld_publish_mark(cmcld);
 		cmcld_log(LOG_NOTICE, "Node %s is switched on again", node);
 		cmcld_event("fence-on", "peer=%s agent=%s", node, agent);
 		return;
 	}
-	base_str_print(why, sizeof(why), "%s could not switch it on again: %s", agent,
-		       answer->text);
-	cmcld_log(LOG_ERR, "Node %s stays off: %s could not switch it on again", node, agent);
-	left_off_set(cmcld, target, why);
+	if (answer->state != FENCE_IS_ON && device->attempts == ON_QUIET &&
+	    (target->is_off || device->said_off)) {
+		base_str_print(why, sizeof(why), "%s could not switch it on again: %s", agent,
+			       answer->text);
+		cmcld_log(LOG_ERR, "Node %s stays off: %s could not switch it on again", node,
+			  agent);
+		left_off_set(cmcld, target, why);
+	}
+	on_later(device);
 }
 
-void cmcld_switch_step(struct cmcld *cmcld, struct cmcld_target *target)
+/* A machine that is on gets its "on", too, because one of its outlets may be off. */
+static void on_asked(struct cmcld *cmcld, struct cmcld_target *target,
+		     const struct fence_answer *answer)
 {
-	if (target->goal == CMCLD_GOAL_OFF)
-		off_step(cmcld, target);
+	u8 device = target->order.device;
+
+	target->device[device].said_off = answer->state == FENCE_IS_OFF;
+	if (answer->state == FENCE_IS_OFF || answer->state == FENCE_IS_ON)
+		cmcld_target_ask(cmcld, target, device, FENCE_ON, on_answered);
 	else
-		on_step(cmcld, target);
+		on_answered(cmcld, target, answer);
 }
 
-void cmcld_switch_answer(struct cmcld *cmcld, struct cmcld_target *target,
-			 const struct fence_answer *answer)
+void cmcld_switch_on(struct cmcld *cmcld, struct cmcld_target *target, u8 index)
 {
-	if (target->goal == CMCLD_GOAL_OFF)
-		off_answer(cmcld, target, answer);
+	const struct core_view *view = cmcld_member_view(cmcld);
+	struct cmcld_device *device = &target->device[index];
+	bool runs = target->heard && !target->is_off;
+	u64 now_ns = base_clock_ns();
+
+	if (!cmcld->conf->cluster.fencing.power_on ||
+	    (device->attempts && cmcld_nodes_has_left(cmcld, target->id)))
+		device->owed = false;
+	else if (!runs && (!view || core_view_holds(view, target->id, target->lost) ||
+			   cmcld_member_waiting(cmcld, target->id, now_ns)))
+		device->on_ns = now_ns + cmcld->conf->cluster.member_timeout_ns;
 	else
-		on_answer(cmcld, target, answer);
+		cmcld_target_ask(cmcld, target, index, FENCE_STATUS, on_asked);
 }

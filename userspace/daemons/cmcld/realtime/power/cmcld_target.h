@@ -8,92 +8,100 @@
 /**
  * struct cmcld_device
  * @digest: conf_fence_digest(); what is known is void when that changes
- * @doubts: checks in a row that have not said "on" of a node that was heard
- * @took_ns: the durations of the last answers "on", the newest first; 0 where there was none
- * @pause_ns: until the next check in a cluster of two; it grows with each answer "on"
+ * @check_ns: when it is checked next, or CMCLD_NEVER
+ * @owed: it has been sent an "off"; the next of the @attempts to switch on is due at @on_ns
+ * @said_off: in this attempt
  */
 struct cmcld_device {
 	struct cmcld_device_status status;
-	u64 digest;
-	u64 took_ns[3];
-	u64 pause_ns;
-	u8 doubts;
+	u64 digest, check_ns, on_ns;
+	bool owed, said_off;
+	u8 attempts;
 };
 
-enum cmcld_goal {
-	CMCLD_GOAL_CHECK,
-	CMCLD_GOAL_OFF,
-	CMCLD_GOAL_ON,
-};
+struct cmcld_target;
+
+typedef void cmcld_answer_fn(struct cmcld *cmcld, struct cmcld_target *target,
+			     const struct fence_answer *answer);
 
 /**
  * struct cmcld_order - the one order at a time for the devices of a node
- * @fd: negative if none is under way
- * @device, @digest: that it is for; the configuration may change meanwhile
- * @heard: the node's incarnation that was heard at its beginning, or 0
+ * @fd: negative if none is under way; closing it kills the agent
+ * @device: an index; the order is closed when the node's devices change
  */
 struct cmcld_order {
 	int fd;
-	enum fence_action action;
 	u8 device;
-	u64 digest, heard, begun_ns, end_ns;
+	u64 begun_ns, end_ns;
+	cmcld_answer_fn *answered;
 };
 
 /**
  * struct cmcld_target
  * @id: 0 if the entry is free
- * @due_ns: of the next step towards @goal
- * @done: a bit for each device that has had its turn in this round
- * @heard: the incarnation whose heartbeats arrive, or 0
+ * @heard: the incarnation whose heartbeats arrive, or 0; @newest: the same, but it is kept
+ * @doubt: the last check's bad answer, which counts at @doubt_ns; 0: there is none
+ * @requested: the membership waits for the answer to its request for @lost
+ * @done: a bit for each device that has had its turn in this request
  * @lost: the incarnation that was last to be switched off, since @asked_ns
- * @failed: a round of requests for @lost has failed, for the reason @why
- * @switched: the device that has switched @lost off
- * @attempts: to switch it on again
- * @left_off: it was switched off and stays so, for the reason @why
+ * @failed: a request for @lost has failed, for the reason @why
+ * @is_off: a device has confirmed that; @left_off: it stays off, for the reason @why
  */
 struct cmcld_target {
 	u16 id;
-	enum cmcld_goal goal;
-	u64 due_ns;
-	u8 done;
-	u64 heard;
+	u64 heard, newest;
+	struct fence_answer doubt;
+	u64 doubt_ns;
 	u64 lost, asked_ns;
-	bool tie, failed, left_off;
-	u8 switched, attempts;
+	bool requested, tie, failed, is_off, left_off;
+	u8 done;
 	char why[FENCE_TEXT_MAX];
 	struct cmcld_order order;
 	struct cmcld_device device[CONF_FENCE_DEVICES_MAX];
 };
 
-/* @orders: an epoll descriptor for those under way. */
+/**
+ * struct cmcld_power
+ * @orders: an epoll descriptor for those under way
+ * @turn_ns: of this node's next regular check; @turn: counts through the devices
+ */
 struct cmcld_power {
 	const char *socket;
 	int timer, orders;
+	u64 turn_ns;
+	unsigned int turn;
 	struct cmcld_target target[CONF_NODES_MAX];
 };
 
-/* cmcld_power.c */
-const struct conf_node *cmcld_target_node(const struct cmcld *cmcld,
-					  const struct cmcld_target *target);
-/* The answer goes to the target's goal, perhaps at once. */
-void cmcld_target_ask(struct cmcld *cmcld, struct cmcld_target *target, u8 device,
-		      enum fence_action action);
-/* The device of the last order; NULL if the configuration has lost it meanwhile. */
-struct cmcld_device *cmcld_target_asked(struct cmcld_target *target);
-const char *cmcld_target_agent(const struct cmcld *cmcld, const struct cmcld_target *target);
-/* Begins a round for another goal. */
-void cmcld_target_aim(struct cmcld_target *target, enum cmcld_goal goal, u64 due_ns);
+#define for_each_target(each, power) \
+	for (struct cmcld_target *each = (power)->target; \
+	     each < (power)->target + CONF_NODES_MAX; each++)
 
-/* cmcld_device.c: the goal CHECK */
-void cmcld_device_step(struct cmcld *cmcld, struct cmcld_target *target);
-void cmcld_device_answer(struct cmcld *cmcld, struct cmcld_target *target,
-			 const struct fence_answer *answer);
+/* cmcld_power.c */
+/* The number of its devices; 0 for a free entry. */
+u8 cmcld_target_count(const struct cmcld *cmcld, const struct cmcld_target *target);
+/* @answered may be called at once. */
+void cmcld_target_ask(struct cmcld *cmcld, struct cmcld_target *target, u8 device,
+		      enum fence_action action, cmcld_answer_fn *answered);
+/* That of the last order. */
+const char *cmcld_target_agent(const struct cmcld *cmcld, const struct cmcld_target *target);
+
+/* cmcld_device.c */
+/* Makes the check of all its devices due, because the node has started or they have changed. */
+void cmcld_device_renew(const struct cmcld *cmcld, struct cmcld_target *target);
+/* Makes the next regular check due, if this node's turn has come. */
+void cmcld_device_turn(struct cmcld *cmcld, u64 now_ns);
+/* Takes the answer to a status request. */
+cmcld_answer_fn cmcld_device_checked;
+/* The target's doubt counts now. */
+void cmcld_device_blame(struct cmcld *cmcld, struct cmcld_target *target);
 /* Tells the membership what the target's devices can do. */
 void cmcld_device_tell(struct cmcld *cmcld, const struct cmcld_target *target);
 
-/* cmcld_switch.c: the goals OFF and ON */
-void cmcld_switch_step(struct cmcld *cmcld, struct cmcld_target *target);
-void cmcld_switch_answer(struct cmcld *cmcld, struct cmcld_target *target,
-			 const struct fence_answer *answer);
+/* cmcld_switch.c */
+/* Does the request end, because the node's heartbeats arrive? */
+bool cmcld_switch_is_void(const struct cmcld_target *target);
+void cmcld_switch_off(struct cmcld *cmcld, struct cmcld_target *target);
+void cmcld_switch_on(struct cmcld *cmcld, struct cmcld_target *target, u8 device);
 
 #endif
