@@ -16,15 +16,16 @@ BMC, STRIP = KINDS = ("bmc", "strip")
 PASSWORD = "powerful sesame"
 STATUS_OFF = 2
 SHUTDOWN_S = 30
+SPARE = ".spare"        # ends the name of a further outlet, which feeds nothing
 LATE = "switched off late"
 # An agent may be as careless as this.
 FAILURE = 1, f"ERROR: Failed: cannot log in with {PASSWORD}"
 
 
-def lines(kind, plug):
+def lines(kind, *plugs):
     """Of the cluster file."""
-    return [f"FENCE_AGENT {AGENT}", f"FENCE_PARAM device={kind}", f"FENCE_PARAM plug={plug}",
-            f'FENCE_PARAM password="{PASSWORD}"']
+    return [f"FENCE_AGENT {AGENT}", f"FENCE_PARAM device={kind}",
+            *(f"FENCE_PARAM plug={plug}" for plug in plugs), f'FENCE_PARAM password="{PASSWORD}"']
 
 
 class Devices:
@@ -53,7 +54,7 @@ class Devices:
                 self._held.add(name)
             else:
                 self._held.discard(name)
-                self._dark.discard(name)
+                self._dark -= {name, name + SPARE}
 
     def spoil(self, name, kind, how, seconds=0):
         """how: see the README."""
@@ -82,6 +83,8 @@ class Devices:
             with self.world.power:
                 self.world[asker].power_off()
             return 0, ""
+        if name.endswith(SPARE):
+            return self._spare_answer(action, name)
         how, seconds = self._faults.get((name, kind), ("", 0))
         if how == "hangs":
             self._linger(name, kind, None)
@@ -112,6 +115,13 @@ class Devices:
         else:
             self._switch_off(play, name, kind, note, seconds)
         return 0, "Success: Powered OFF"
+
+    def _spare_answer(self, action, plug):
+        if action == "status":
+            return (STATUS_OFF, "Status: OFF") if plug in self._dark else (0, "Status: ON")
+        with self.world.power:
+            (self._dark.add if action == "off" else self._dark.discard)(plug)
+        return 0, f"Success: Powered {action.upper()}"
 
     def _linger(self, name, kind, seconds):
         """The end of the fault ends its delay."""

@@ -32,7 +32,8 @@ SETTINGS = (
 PLAIN_ADDRESS = {"ip_tickle": "no", "address_policy": "at_once", "ip_source": "no"}
 # Words of the step "cluster" for fenced.py, who takes one of each row.
 FENCING = (
-    ("fence", "fence", "fence strip"), ("power-on=yes", "power-on=yes", "power-on=no"),
+    ("fence", "fence", "fence", "fence strip", "fence strip=2"),
+    ("power-on=yes", "power-on=yes", "power-on=no"),
     ("policy=takeover", "policy=takeover", "policy=required", "policy=ties"),
     ("fence-timeout=4", "fence-timeout=6"),
 )

@@ -45,7 +45,7 @@ class Fenced:
         yield from super()._mixture()
 
     def _kinds(self):
-        return devices.KINDS[:1 + ("fence strip" in self.fencing)]
+        return devices.KINDS[:1 + ("strip" in self.fencing[0])]
 
     def _lose_one(self, node=None):
         node = node or self._node()

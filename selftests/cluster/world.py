@@ -205,7 +205,7 @@ class World:
         packages=MAXIMUM, monitor=RESTARTS, isolation=SECONDS, wide, bare, calm.  lun takes the
         place of qs.  bare leaves out the timeouts that no other word asks for.  calm leaves the
         processor of an emulated machine to the application.
-        For fence devices: fence, strip, policy=POLICY, power-on=no, fence-timeout=SECONDS,
+        For fence devices: fence, strip[=2], policy=POLICY, power-on=no, fence-timeout=SECONDS,
         plugs=PLUG,PLUG... (what the BMCs of the nodes switch; - for no BMC)."""
         given = dict(word.partition("=")[::2] for word in words)
         wide, bare = "wide" in given, "bare" in given
@@ -242,7 +242,8 @@ class World:
             lines.append(f"NODE_NAME {name}")
             if "fence" in given and plugs.get(name) != "-":
                 lines += devices.lines(devices.BMC, plugs.get(name, name))
-            lines += devices.lines(devices.STRIP, name) * ("strip" in given)
+            spare = [name + devices.SPARE] * (given.get("strip") == "2")
+            lines += devices.lines(devices.STRIP, *spare, name) * ("strip" in given)
             lines += [f"CLUSTER_LOCK_LUN {self.lun}"] * ("lun" in given)
             for number, net in enumerate(network.NETWORKS):
                 if net == "hb1" and "no-hb1" in given:

@@ -105,6 +105,42 @@ static void exit_codes_have_the_meaning_of_fence_agents(void **state)
 	expect(FENCE_ON, "echo 'Success: Powered ON'", FENCE_IS_ON, "");
 }
 
+#define TWO_STRIPS	"FENCE_PARAM plug=3\nFENCE_PARAM ip=192.0.2.2\nFENCE_PARAM plug=4\n"
+
+/* @third, @fourth: what the agent does for these outlets */
+static enum fence_state outlets_ask(enum fence_action action, const char *third, const char *fourth)
+{
+	char script[200];
+
+	base_str_print(script, sizeof(script), "if grep -qx plug=3; then %s; else %s; fi", third,
+		       fourth);
+	agent_set(script, TWO_STRIPS);
+	return ask(action, PATIENCE_NS).state;
+}
+
+static void each_outlet_has_its_own_call_and_all_must_confirm(void **state)
+{
+	static const char already[] = "echo Already OFF";
+	char *seen;
+
+	agent_set("grep -e ^ip -e ^p | xargs >>calls", TWO_STRIPS);
+	assert_int_equal(ask(FENCE_OFF, PATIENCE_NS).state, FENCE_IS_OFF);
+	assert_true(base_file_read(path_of("calls"), 1000, &seen) > 0);
+	assert_string_equal(seen, "ip=192.0.2.1 password=open sesame plug=3\n"
+			    "password=open sesame ip=192.0.2.2 plug=4\n");
+	free(seen);
+	assert_int_equal(outlets_ask(FENCE_OFF, "true", "false"), FENCE_FAILED);
+	assert_int_equal(outlets_ask(FENCE_OFF, "false", "true"), FENCE_FAILED);
+	assert_int_equal(outlets_ask(FENCE_OFF, already, "true"), FENCE_IS_OFF);
+	assert_int_equal(outlets_ask(FENCE_OFF, already, already), FENCE_WAS_OFF);
+	assert_int_equal(outlets_ask(FENCE_STATUS, "exit 2", "true"), FENCE_IS_ON);
+	assert_int_equal(outlets_ask(FENCE_STATUS, "true", "exit 2"), FENCE_IS_ON);
+	assert_int_equal(outlets_ask(FENCE_STATUS, "exit 2", "false"), FENCE_FAILED);
+	assert_int_equal(outlets_ask(FENCE_STATUS, "exit 2", "exit 2"), FENCE_IS_OFF);
+	assert_int_equal(outlets_ask(FENCE_ON, "false", "touch fourth"), FENCE_FAILED);
+	assert_int_equal(access(path_of("fourth"), F_OK), 0);
+}
+
 static void a_failure_is_one_line(void **state)
 {
 	expect(FENCE_OFF, "echo trace; echo 'login \"cluster\" with open sesame refused'; echo\n"
@@ -238,6 +274,7 @@ int main(void)
 		cmocka_unit_test(an_agent_inherits_the_environment),
 		cmocka_unit_test(a_check_refuses_an_agent_that_lacks_an_action),
 		cmocka_unit_test(exit_codes_have_the_meaning_of_fence_agents),
+		cmocka_unit_test(each_outlet_has_its_own_call_and_all_must_confirm),
 		cmocka_unit_test(a_failure_is_one_line),
 		cmocka_unit_test(a_check_names_an_unknown_parameter_but_not_its_value),
 		cmocka_unit_test(an_agent_is_killed_at_the_deadline_and_not_started_after_it),

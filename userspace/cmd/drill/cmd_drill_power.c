@@ -215,8 +215,8 @@ static void off_watch(struct drill_fence *fence, u8 device, struct pulse *pulse)
 	} else if (!is_still(pulse)) {
 		drill_fail(drill, "wrong_machine", name, "%s has confirmed off, but %s runs on",
 			   drill_device_name(fence, fence->node, device), name);
-		drill_fence_remedy(fence, "Correct its FENCE_PARAM lines. One outlet of a machine "
-				   "with two power supplies is no fence device.");
+		drill_fence_remedy(fence, "Correct its FENCE_PARAM lines. A machine with two power "
+				   "supplies needs a line plug= for each outlet; see fencing.rst.");
 	}
 }
 

@@ -29,6 +29,7 @@ enum fence_action {
 	FENCE_ACTIONS
 };
 
+/* A device has the first of the states of its outlets. */
 enum fence_state {
 	FENCE_FAILED,
 	FENCE_INVALID,		/* the agent is missing, or lacks a parameter or an action */

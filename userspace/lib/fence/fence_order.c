@@ -49,15 +49,15 @@ bool fence_order_parse(const char *packet, size_t size, struct fence_order *orde
 		return false;
 	order->action = (enum fence_action)action;
 	order->agent = at + strlen(at) + 1;
-	order->param_count = 0;
+	order->params.count = 0;
 	if (order->agent == end || !*order->agent)
 		return false;
 	for (at = order->agent + strlen(order->agent) + 1; at < end; at += strlen(at) + 1) {
 		/* A line break would begin another parameter on the agent's input. */
-		if (order->param_count == CONF_FENCE_PARAMS_MAX || !strchr(at, '=') ||
+		if (order->params.count == CONF_FENCE_PARAMS_MAX || !strchr(at, '=') ||
 		    strpbrk(at, "\r\n"))
 			return false;
-		order->param[order->param_count++] = at;
+		order->params.text[order->params.count++] = at;
 	}
 	return true;
 }

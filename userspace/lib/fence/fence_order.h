@@ -19,8 +19,7 @@ struct fence_order {
 	enum fence_action action;
 	u64 deadline_ns, digest;
 	const char *agent;
-	size_t param_count;
-	const char *param[CONF_FENCE_PARAMS_MAX];
+	struct conf_fence_params params;
 };
 
 /* Return: false if the packet is malformed. */

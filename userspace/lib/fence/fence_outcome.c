@@ -64,13 +64,13 @@ const char *fence_unknown_param(const struct fence_order *order, const char *met
 
 	if (!strstr(metadata, tag))
 		return NULL;
-	for (size_t i = 0; i < order->param_count; i++) {
+	for (size_t i = 0; i < order->params.count; i++) {
 		const char *at = strstr(metadata, tag);
 
-		while (at && !name_matches(at + strlen(tag), order->param[i]))
+		while (at && !name_matches(at + strlen(tag), order->params.text[i]))
 			at = strstr(at + 1, tag);
 		if (!at)
-			return order->param[i];
+			return order->params.text[i];
 	}
 	return NULL;
 }

@@ -38,16 +38,17 @@ static int become(void *arg, int output)
 }
 
 /* The agent's own timeouts are off, as under Pacemaker. A later line can turn them on again. */
-static void input_print(struct agent *agent, const struct fence_order *order, const char *action,
-			size_t param_count)
+static void input_print(struct agent *agent, const struct conf_fence_params *params,
+			const char *action, u8 outlet)
 {
 	base_str_print(agent->input, sizeof(agent->input), "action=%s\ndisable_timeout=true\n",
 		       action);
-	for (size_t i = 0; i < param_count; i++) {
+	for (u8 i = 0; i < params->count; i++) {
 		size_t used = strlen(agent->input);
 
-		base_str_print(agent->input + used, sizeof(agent->input) - used, "%s\n",
-			       order->param[i]);
+		if (conf_fence_param_is_for(params, i, outlet))
+			base_str_print(agent->input + used, sizeof(agent->input) - used, "%s\n",
+				       params->text[i]);
 	}
 }
 
@@ -55,8 +56,7 @@ static void input_print(struct agent *agent, const struct fence_order *order, co
  * An order that has waited past its deadline counts as failed, and its node may have joined again.
  * Return: as child_call(). The caller frees *@output.
  */
-static int agent_run(struct agent *agent, const struct fence_order *order, const char *action,
-		     size_t param_count, char **output)
+static int agent_run(struct agent *agent, const struct fence_order *order, char **output)
 {
 	struct child_run run = { .output_max = OUTPUT_MAX, .joined = true };
 	u64 now_ns = base_clock_ns();
@@ -65,7 +65,6 @@ static int agent_run(struct agent *agent, const struct fence_order *order, const
 	*output = NULL;
 	if (now_ns >= order->deadline_ns)
 		return -ETIMEDOUT;
-	input_print(agent, order, action, param_count);
 	run.timeout_ns = order->deadline_ns - now_ns;
 	code = child_call(&run, become, agent);
 	*output = run.output;
@@ -79,7 +78,8 @@ static bool agent_fits(struct agent *agent, const struct fence_order *order,
 	const char *param = NULL, *action = NULL;
 	char *metadata;
 
-	if (!agent_run(agent, order, "metadata", 0, &metadata) && metadata) {
+	input_print(agent, &(struct conf_fence_params){ 0 }, "metadata", 0);
+	if (!agent_run(agent, order, &metadata) && metadata) {
 		param = fence_unknown_param(order, metadata);
 		action = fence_missing_action(metadata);
 	}
@@ -94,12 +94,47 @@ static bool agent_fits(struct agent *agent, const struct fence_order *order,
 	return !param && !action;
 }
 
-static void carry_out(const struct fence_order *order, struct fence_answer *answer)
+static void outlet_ask(struct agent *agent, const struct fence_order *order, u8 outlet,
+		       struct fence_answer *answer)
 {
 	enum fence_action action = order->action == FENCE_CHECK ? FENCE_STATUS : order->action;
-	struct agent agent;
 	char *output;
 	int code;
+
+	input_print(agent, &order->params, fence_action_names[action], outlet);
+	code = agent_run(agent, order, &output);
+	if (code == -ETIMEDOUT)
+		fence_answer_set(answer, FENCE_FAILED, "the agent has not ended in time");
+	else if (code < 0)
+		fence_answer_set(answer, FENCE_FAILED, "the agent cannot run: %s", strerror(-code));
+	else
+		fence_outcome(order, code, output ?: "", answer);
+	free(output);
+}
+
+/*
+ * Calls the agent once for each outlet, because several agents switch only the first of a list.
+ * The state that comes first in enum fence_state is the device's. "on" goes on after a failure,
+ * because one outlet is enough for a boot.
+ */
+static void outlets_ask(struct agent *agent, const struct fence_order *order,
+			struct fence_answer *answer)
+{
+	outlet_ask(agent, order, 0, answer);
+	for (u8 outlet = 1; outlet < conf_fence_outlets(&order->params); outlet++) {
+		struct fence_answer next;
+
+		if (answer->state == FENCE_FAILED && order->action != FENCE_ON)
+			return;
+		outlet_ask(agent, order, outlet, &next);
+		if (next.state < answer->state)
+			*answer = next;
+	}
+}
+
+static void carry_out(const struct fence_order *order, struct fence_answer *answer)
+{
+	struct agent agent;
 
 	base_str_print(agent.path, sizeof(agent.path), "%s%s",
 		       *order->agent == '/' ? "" : AGENT_DIR, order->agent);
@@ -109,16 +144,8 @@ static void carry_out(const struct fence_order *order, struct fence_answer *answ
 				 "; correct the name, or install the package fence-agents");
 		return;
 	}
-	if (order->action == FENCE_CHECK && !agent_fits(&agent, order, answer))
-		return;
-	code = agent_run(&agent, order, fence_action_names[action], order->param_count, &output);
-	if (code == -ETIMEDOUT)
-		fence_answer_set(answer, FENCE_FAILED, "the agent has not ended in time");
-	else if (code < 0)
-		fence_answer_set(answer, FENCE_FAILED, "the agent cannot run: %s", strerror(-code));
-	else
-		fence_outcome(order, code, output ?: "", answer);
-	free(output);
+	if (order->action != FENCE_CHECK || agent_fits(&agent, order, answer))
+		outlets_ask(&agent, order, answer);
 }
 
 static void hangup_end(int signal)

@@ -48,33 +48,6 @@ const char *conf_fence_name(const struct conf *conf, const struct conf_fence_dev
 	return slash ? slash + 1 : agent;
 }
 
-/* FNV-1a, with a last round that spreads the last byte over all bits. */
-static u64 text_digest(const char *text)
-{
-	u64 digest = 0xcbf29ce484222325ULL;
-
-	for (; *text; text++)
-		digest = (digest ^ (u8)*text) * 0x100000001b3ULL;
-	return (digest ^ digest >> 32) * 0x9e3779b97f4a7c15ULL;
-}
-
-u64 conf_fence_digest(const struct conf *conf, const struct conf_fence_device *device)
-{
-	u64 digest = text_digest(conf_fence_name(conf, device));
-
-	for (u8 i = 0; i < device->param_count; i++)
-		digest += text_digest(conf_text(conf, device->param[i]));
-	return digest;
-}
-
-const char *conf_fence_substitute(const char *name)
-{
-	for (size_t i = 0; i < COUNT(powerless); i++)
-		if (!strcmp(name, powerless[i].name))
-			return powerless[i].substitute;
-	return NULL;
-}
-
 /* The agents take - and _ in a name for the same. */
 static bool same_name(const char *a, const char *b)
 {
@@ -86,6 +59,83 @@ static bool same_name(const char *a, const char *b)
 		if (a[i] != b[i] && !(strchr("-_", a[i]) && strchr("-_", b[i])))
 			return false;
 	return true;
+}
+
+void conf_fence_params_get(const struct conf *conf, const struct conf_fence_device *device,
+			   struct conf_fence_params *params)
+{
+	params->count = device->param_count;
+	for (u8 i = 0; i < device->param_count; i++)
+		params->text[i] = conf_text(conf, device->param[i]);
+}
+
+/* How many of the first @count parameters have the name of the one at @index. */
+static u8 namesakes(const struct conf_fence_params *params, u8 index, u8 count)
+{
+	u8 found = 0;
+
+	for (u8 i = 0; i < count; i++)
+		found += same_name(params->text[i], params->text[index]);
+	return found;
+}
+
+u8 conf_fence_outlets(const struct conf_fence_params *params)
+{
+	u8 most = 1;
+
+	for (u8 i = 0; i < params->count; i++)
+		if (namesakes(params, i, params->count) > most)
+			most = namesakes(params, i, params->count);
+	return most;
+}
+
+bool conf_fence_param_is_for(const struct conf_fence_params *params, u8 index, u8 outlet)
+{
+	return namesakes(params, index, params->count) == 1 ||
+	       namesakes(params, index, index) == outlet;
+}
+
+static bool is_password(const char *param)
+{
+	for (const char *at = param; *at && *at != '='; at++)
+		if (!strncmp(at, "passw", strlen("passw")) ||
+		    !strncmp(at, "secret", strlen("secret")))
+			return true;
+	return false;
+}
+
+/* FNV-1a, with a last round that spreads the last byte over all bits. */
+static u64 text_digest(const char *text)
+{
+	u64 digest = 0xcbf29ce484222325ULL;
+
+	for (; *text; text++)
+		digest = (digest ^ (u8)*text) * 0x100000001b3ULL;
+	return (digest ^ digest >> 32) * 0x9e3779b97f4a7c15ULL;
+}
+
+static u64 param_digest(const struct conf_fence_params *params, u8 index)
+{
+	return text_digest(params->text[index]) * (1U + namesakes(params, index, index));
+}
+
+u64 conf_fence_digest(const struct conf *conf, const struct conf_fence_device *device)
+{
+	u64 digest = text_digest(conf_fence_name(conf, device));
+	struct conf_fence_params params;
+
+	conf_fence_params_get(conf, device, &params);
+	for (u8 i = 0; i < params.count; i++)
+		digest += param_digest(&params, i);
+	return digest;
+}
+
+const char *conf_fence_substitute(const char *name)
+{
+	for (size_t i = 0; i < COUNT(powerless); i++)
+		if (!strcmp(name, powerless[i].name))
+			return powerless[i].substitute;
+	return NULL;
 }
 
 const char *conf_fence_param_refusal(const char *param)
@@ -105,19 +155,37 @@ static struct conf_error error_start(const struct conf *conf, const struct conf_
 	return error;
 }
 
+/* A repeated password, or a line that was copied, makes no second outlet. */
+static bool outlets_differ(const struct conf_fence_params *params)
+{
+	for (u8 i = 0; i < params->count; i++)
+		for (u8 k = 0; k < i; k++)
+			if (same_name(params->text[i], params->text[k]) &&
+			    strcmp(params->text[i], params->text[k]) &&
+			    !is_password(params->text[i]))
+				return true;
+	return false;
+}
+
 /* The message has only the parameter's name, because its value may be a password. */
 static void check_param(const struct conf *conf, const struct conf_node *node,
 			const struct conf_fence_device *device, u8 index,
 			struct conf_report *report)
 {
 	const char *param = conf_text(conf, device->param[index]);
-	const char *why = conf_fence_param_refusal(param);
+	const char *why = conf_fence_param_refusal(param), *remedy = "remove the line";
+	struct conf_fence_params params;
 	struct conf_error error;
 	struct conf_out found;
 
-	for (u8 i = 0; i < index; i++)
-		if (same_name(param, conf_text(conf, device->param[i])))
-			why = "it is given twice";
+	conf_fence_params_get(conf, device, &params);
+	if (namesakes(&params, index, index) && !outlets_differ(&params)) {
+		why = "it is given twice";
+	} else if (namesakes(&params, index, index) == 1 &&
+		   namesakes(&params, index, params.count) != conf_fence_outlets(&params)) {
+		why = "it is repeated less often than another parameter";
+		remedy = "give it once for all outlets, or once for each";
+	}
 	if (!why)
 		return;
 	error = error_start(conf, node, device);
@@ -125,7 +193,7 @@ static void check_param(const struct conf *conf, const struct conf_node *node,
 	conf_out_text(&found, "FENCE_PARAM ");
 	conf_out_bytes(&found, param, strcspn(param, "="));
 	CONF_SAY(error.allowed, why);
-	CONF_SAY(error.remedy, "remove the line");
+	CONF_SAY(error.remedy, remedy);
 	conf_report_add(report, &error);
 }
 

@@ -59,7 +59,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		.absent = "the node is never switched off" },
 	[CONF_TAG_FENCE_PARAM] = {
 		"A parameter of the FENCE_AGENT above it, which gets it on its standard input. "
-		"The agent's manual page lists them. A device has up to "
+		"The agent's manual page lists them. A name that is repeated has one value for "
+		"each outlet of the device. A device has up to "
 		N(CONF_FENCE_PARAMS_MAX) "." },
 	[CONF_TAG_FENCE_POLICY] = {
 		"When a node with a FENCE_AGENT is switched off. takeover: before its packages "
