@@ -92,7 +92,11 @@ def plugs():
             ("fence_virsh", {}, ["plug=n1", "plug=n2", "plug=n3"]),
             ("fence_xvm", {"pcmk_host_list": "N1,n3"}, ["port=n1", None, "port=n3"]),
             ("fence_apc", {"pcmk_host_map": r"n1:1,2; n2=a\:b;other:3", "port": "dynamic"},
-             ["plug=1,2", "plug=a:b", None]),
+             ["plug=1 plug=2", "plug=a:b", None]),
+            ("fence_apc", {"port": "1,2", "ip": "a", "pcmk_host_list": "n1"},
+             ["ip=a port=1 port=2", None, None]),
+            ("fence_apc", {"plug_separator": "+", "pcmk_host_map": "n1:1+2"},
+             ["plug_separator=+ plug=1 plug=2", None, None]),
             ("fence_aws", {"pcmk_host_map": "n1:i-1", "pcmk_host_list": "n2"},
              ["plug=i-1", "plug=n2", None]),
             ("fence_aws", {"pcmk_host_map": "n1:i-1", "pcmk_host_check": "none"},
@@ -132,7 +136,7 @@ def one_machine():
 
 
 def levels():
-    """cmimport turns levels into a first and a second device, but never two outlets into one"""
+    """cmimport turns levels into a first and a second device"""
     resources = (strip("left") + strip("right") + bmc(1) + device("kdump", "fence_kdump") +
                  device("ping", "fence_heuristics_ping"))
     board = f"fence_ipmilan ip=10.0.9.1 password={PASSWORD}"
@@ -143,12 +147,6 @@ def levels():
     got.says("fencing-level l1", NOT_NEEDED, "power")
     got.says("fencing-level l2", CARRIED)
     got.says("fencing-level l4", LEFT_OUT, "two devices")
-    for both in (level(2, 2, "left,right"), level(2, 2, "left") + level(3, 2, "right"),
-                 level(2, 2, "left,missing") + level(3, 3, "missing,right")):
-        got = imported(resources, levels=level(1, 1, "bmc1") + both)
-        assert devices(got) == {"n1": [board]}, got.files
-        got.says("fencing-level l2", LEFT_OUT, "several devices")
-        got.says("resource left", LEFT_OUT, "several devices")
     got = imported(strip("left") + strip("right"), node=pairs("instance_attributes", {"rack": "1"}),
                    levels=level(1, 1, "left", 'target-attribute="rack" target-value="1"') +
                    level(2, 1, "right", 'target-pattern="n[23]"') +
@@ -157,6 +155,36 @@ def levels():
                             "n3": ["fence_apc ip=left plug=3"]}
     got = imported(strip("a") + strip("b") + strip("c"))
     got.says("resource c, for node n2", LEFT_OUT, "two devices")
+
+
+def two_strips():
+    """cmimport makes one device of a level with several outlets, and never uses a part of them"""
+    resources = strip("left", username="u") + strip("right", username="u") + bmc(1)
+    board = f"fence_ipmilan ip=10.0.9.1 password={PASSWORD}"
+    for both in (level(2, 2, "left,right"), level(2, 2, "left") + level(3, 2, "right"),
+                 level(2, 2, "left,right,left") + level(3, 3, "left,right")):
+        got = imported(resources, levels=level(1, 1, "bmc1") + both)
+        assert got.code == 0 and devices(got) == {
+            "n1": [board, "fence_apc username=u plug=1 ip=left ip=right"]}, got.files
+        got.says("fencing-level l2", CARRIED, "several outlets")
+        got.says("resource left", CARRIED, "of n1")
+        got.says("resource left, for node n2", LEFT_OUT, "may not cut the power by itself")
+    fixed = "".join(device(name, "fence_apc", ip=name, port=port) for name, port in
+                    (("a", "3"), ("b", "4,5")))
+    assert devices(imported(fixed, levels=level(1, 1, "a,b"))) == {
+        "n1": ["fence_apc ip=a port=3 ip=b port=4 ip=b port=5"]}
+    many = [strip(name, **{f"p{i}": name for i in range(8)}) for name in ("left", "right")]
+    for others, words in (
+            (strip("left"), "not in the CIB"),
+            (strip("left") + strip("right", username="u"), "same parameters"),
+            (strip("left", username="u") + strip("right"), "same parameters"),
+            (strip("left") + strip("right").replace("fence_apc", "fence_wti"), "same agent"),
+            (strip("left") + strip("right", password="lrm://"), "right is not carried over"),
+            ("".join(many), "16")):
+        got = imported(bmc(1) + others, levels=level(1, 1, "bmc1") + level(2, 2, "left,right"))
+        assert devices(got) == {"n1": [board]}, got.files
+        got.says("fencing-level l2", LEFT_OUT, words)
+        got.says("resource left", LEFT_OUT, "may not cut the power by itself")
 
 
 def actions_and_timeouts():
@@ -234,7 +262,7 @@ def ipmi_plugin():
 
 
 def random_levels():
-    """whatever the levels are, a node with levels gets only devices that suffice by themselves"""
+    """whatever the levels are, a node with levels gets its first two, each with all outlets"""
     names = ("a", "b", "c", "d")
     for seed in range(15):
         rng = random.Random(seed)
@@ -244,11 +272,12 @@ def random_levels():
             level(number, index, ",".join(members), f'target="{node}"')
             for number, ((node, index), members) in enumerate(table.items())))
         for node in ("n1", "n2"):
-            alone = dict.fromkeys(members[0] for (target, _), members in sorted(table.items())
-                                  if target == node and len(members) == 1)
-            assert devices(got).get(node, []) == [f"fence_apc ip={name} plug={node[1]}"
-                                                  for name in alone][:2], (seed, got.said)
+            whole = dict.fromkeys(
+                f"fence_apc ip={members[0]} plug={node[1]}" if len(members) == 1 else
+                f"fence_apc plug={node[1]} ip={members[0]} ip={members[1]}"
+                for (target, _), members in sorted(table.items()) if target == node)
+            assert devices(got)[node] == list(whole)[:2], (seed, got.said)
 
 
-TESTS = [two_nodes, plugs, one_machine, levels, actions_and_timeouts, own_devices, refused,
-         ipmi_plugin, random_levels]
+TESTS = [two_nodes, plugs, one_machine, levels, two_strips, actions_and_timeouts, own_devices,
+         refused, ipmi_plugin, random_levels]

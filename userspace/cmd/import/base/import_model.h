@@ -35,13 +35,20 @@ struct setting {
 
 #define each_setting(first, at) for (const struct setting *at = (first); at; at = at->next)
 
+/* A FENCE_AGENT line of a node with its FENCE_PARAM lines. @origin: a resource or a level */
+struct node_device {
+	const char *agent;
+	struct setting *parameter;
+	struct element *origin;
+};
+
 /* @uname: Pacemaker's name. @conf: its place in the cluster file, valid until the check. */
 struct node {
 	const char *uname, *name;
 	struct element *element, *corosync;
 	const struct conf_node *conf;
 	struct setting *capacity, *attribute;
-	struct device *device[CONF_FENCE_DEVICES_MAX];
+	struct node_device device[CONF_FENCE_DEVICES_MAX];
 	unsigned int device_count;
 };
 

@@ -22,10 +22,10 @@ static const char *parameter(const struct device *device, const char *name)
 	return import_setting(device->resource->parameter, name);
 }
 
-void import_device_set(struct import *im, struct device *device, const char *name,
-		       const char *value)
+void import_parameter_add(struct import *im, struct setting **list, const char *name,
+			  const char *value)
 {
-	struct setting **end = &device->parameter;
+	struct setting **end = list;
 
 	while (*end)
 		end = &(*end)->next;
@@ -167,7 +167,7 @@ static void parameters_read(struct import *im, struct device *device)
 				 value_is(device->argument, at->name));
 
 		if (!replaced && !import_device_drops(at) && import_spend(im, 10))
-			import_device_set(im, device, at->name, at->value);
+			import_parameter_add(im, &device->parameter, at->name, at->value);
 	}
 }
 

@@ -37,8 +37,8 @@ struct device {
 void import_devices_read(struct import *im);
 /* Why the agent does not get this parameter of the CIB, or NULL. */
 const char *import_device_drops(const struct setting *parameter);
-/* Adds a FENCE_PARAM line. */
-void import_device_set(struct import *im, struct device *device, const char *name,
-		       const char *value);
+/* Appends a FENCE_PARAM line to @list. */
+void import_parameter_add(struct import *im, struct setting **list, const char *name,
+			  const char *value);
 
 #endif

@@ -4,6 +4,7 @@
 #include "import_device.h"
 #include "import_fail.h"
 #include "import_location.h"
+#include "import_outlet.h"
 #include "import_property.h"
 #include "import_report.h"
 #include "import_setting.h"
@@ -11,24 +12,26 @@
 #include <regex.h>
 
 #define INDEX_MAX	9
+#define DEVICES_MAX	8
 #define TWO_DEVICES	"a node has up to two devices"
-#define SEVERAL		"a level needs several devices at once, but in Tocsin each device " \
-			"must cut the power by itself; two outlets of one power strip can be " \
-			"written as FENCE_PARAM plug=1,2"
+#define PARTIAL		"a level has it together with another device, so it may not cut the " \
+			"power by itself"
 #define GIVEN		"the cluster file of -C has devices for its nodes"
 
 /**
  * struct level - Pacemaker joins the elements that have the same @target and @index
  * @target: as text, of whatever kind. @nodes: those that it matches. @by_name: it names its node
- * @count: its devices, but for those that switch no power. @device: the last of them, if known
+ * @device: @count of them, without those that switch no power
+ * @incomplete: it has further devices, which the CIB lacks or which are too many
  */
 struct level {
 	struct entry *entry;
+	struct element *element;
 	const char *target;
 	u64 nodes, index;
-	bool by_name;
+	bool by_name, incomplete;
 	unsigned int count;
-	struct device *device;
+	struct device *device[DEVICES_MAX];
 	struct level *next;
 };
 
@@ -83,22 +86,35 @@ static struct device *device_find(struct import *im, const char *id)
 	return NULL;
 }
 
-static void device_add(struct level *level, struct device *device)
+static bool level_has(const struct level *level, const struct device *device)
 {
-	if (device && (device->powerless || device == level->device))
-		return;
-	if (level->count++ && level->device)
-		level->device->partial = true;
-	if (level->count > 1 && device)
-		device->partial = true;
-	level->device = device;
+	for (unsigned int i = 0; i < level->count; i++)
+		if (level->device[i] == device)
+			return true;
+	return false;
 }
 
-static void level_read(struct import *im, struct level **end, const struct element *element)
+/* @device: NULL if the CIB lacks it */
+static void device_add(struct level *level, struct device *device)
+{
+	if (device && (device->powerless || level_has(level, device)))
+		return;
+	if (device && (level->count || level->incomplete))
+		device->partial = true;
+	if (level->count)
+		level->device[0]->partial = true;
+	if (device && level->count < DEVICES_MAX)
+		level->device[level->count++] = device;
+	else
+		level->incomplete = true;
+}
+
+static void level_read(struct import *im, struct level **end, struct element *element)
 {
 	char *rest = arena_print(im->arena, "%s", element_text(element, "devices")), *id;
 	struct level *level = arena_take(im->arena, sizeof(*level));
 
+	level->element = element;
 	level->entry = import_entry(im, element, "%s %s", element->name,
 				    element_text(element, "id"));
 	if (base_str_u64(element_text(element, "index"), 1, INDEX_MAX, &level->index))
@@ -129,7 +145,7 @@ static void machine_find(struct import *im, struct level *levels, struct device 
 	if (!device->agent || device->argument || __builtin_popcountll(device->serves) < 2)
 		return;
 	each_level(levels, at)
-		if (import_spend(im, 1) && at->device == device)
+		if (import_spend(im, 1) && level_has(at, device))
 			named |= at->nodes;
 	device->serves &= named;
 	if (__builtin_popcountll(device->serves) == 1)
@@ -139,43 +155,81 @@ static void machine_find(struct import *im, struct level *levels, struct device 
 		   "CIB does not say which node that is; name only that node in pcmk_host_list");
 }
 
-/* Return: false if the node has no room for it. */
-static bool device_give(struct import *im, unsigned int index, struct device *device)
+static bool has_device(const struct node *node, const struct node_device *device)
 {
+	for (unsigned int i = 0; i < node->device_count; i++) {
+		const struct setting *a = node->device[i].parameter, *b = device->parameter;
+
+		for (; a && b && !strcmp(a->name, b->name) && !strcmp(a->value, b->value);
+		     a = a->next)
+			b = b->next;
+		if (!a && !b && !strcmp(node->device[i].agent, device->agent))
+			return true;
+	}
+	return false;
+}
+
+/* Gives the node one device that consists of these. Return: NULL, or why that is not possible. */
+static const char *devices_give(struct import *im, unsigned int index,
+				struct device *const *devices, unsigned int count,
+				struct element *origin)
+{
+	struct node_device joined = { .agent = devices[0]->agent, .origin = origin };
+	const char *fault = origin->refused ?:
+			    import_outlets_join(im, devices, count, index, &joined.parameter);
 	struct node *node = &im->node[index];
 
-	if (device->used >> index & 1)
-		return true;
-	if (node->device_count == CONF_FENCE_DEVICES_MAX)
-		return false;
-	node->device[node->device_count++] = device;
-	device->used |= 1ULL << index;
+	if (fault)
+		return fault;
+	if (!has_device(node, &joined)) {
+		if (node->device_count == CONF_FENCE_DEVICES_MAX)
+			return arena_print(im->arena, TWO_DEVICES ", and %s has them", node->name);
+		node->device[node->device_count++] = joined;
+	}
+	for (unsigned int i = 0; i < count; i++)
+		devices[i]->used |= 1ULL << index;
+	return NULL;
+}
+
+/* Return: each device of the level can switch the node; else the level has its verdict. */
+static bool level_serves(struct import *im, unsigned int index, const struct level *level)
+{
+	for (unsigned int i = 0; i < level->count; i++) {
+		const struct resource *resource = level->device[i]->resource;
+
+		if (!level->device[i]->agent) {
+			import_say(im, level->entry, resource->entry->verdict,
+				   "%s is not carried over", resource->id);
+			return false;
+		}
+		if (!(level->device[i]->serves >> index & 1)) {
+			import_say(im, level->entry, NOT_NEEDED,
+				   "no other node can switch %s with %s", im->node[index].name,
+				   resource->id);
+			return false;
+		}
+	}
 	return true;
 }
 
 static void level_give(struct import *im, unsigned int index, const struct level *level)
 {
-	struct device *device = level->device;
-	const char *name = im->node[index].name;
+	const char *fault;
 
 	if (value_false(import_fencing_property(im, "enabled"))) {
 		import_say(im, level->entry, NOT_NEEDED, "fencing is not enabled");
 	} else if (!level->count) {
-		import_say(im, level->entry, NOT_NEEDED, "none of its devices switches power");
-	} else if (level->count > 1) {
-		import_say(im, level->entry, LEFT_OUT, SEVERAL);
-	} else if (!device) {
-		import_say(im, level->entry, NOT_NEEDED, "its device is not in the CIB");
-	} else if (!device->agent) {
-		import_say(im, level->entry, device->resource->entry->verdict,
-			   "%s is not carried over", device->resource->id);
-	} else if (!(device->serves >> index & 1)) {
-		import_say(im, level->entry, NOT_NEEDED, "no other node can switch %s with %s",
-			   name, device->resource->id);
-	} else if (!device_give(im, index, device)) {
-		import_say(im, level->entry, LEFT_OUT, TWO_DEVICES ", and %s has them", name);
-	} else {
-		import_say(im, level->entry, CARRIED, "the order of the FENCE_AGENT lines");
+		import_say(im, level->entry, NOT_NEEDED, "%s", level->incomplete ?
+			   "its device is not in the CIB" : "none of its devices switches power");
+	} else if (level->incomplete) {
+		import_say(im, level->entry, LEFT_OUT, "one of its devices is not in the CIB, or "
+			   "it has more than %d", DEVICES_MAX);
+	} else if (level_serves(im, index, level)) {
+		fault = devices_give(im, index, level->device, level->count, level->count > 1 ?
+				     level->element : level->device[0]->resource->element);
+		import_say(im, level->entry, fault ? LEFT_OUT : CARRIED, "%s", fault ?:
+			   level->count > 1 ? "one FENCE_AGENT with several outlets" :
+			   "the order of the FENCE_AGENT lines");
 	}
 }
 
@@ -203,13 +257,17 @@ static void node_give(struct import *im, struct level *levels, unsigned int inde
 			if (at->index == number && value_is(at->target, target))
 				level_give(im, index, at);
 	each_device(im, at) {
+		const char *fault;
+
 		if (target || !at->agent || !(at->serves >> index & 1))
 			continue;
-		if (at->partial || !device_give(im, index, at))
+		fault = at->partial ? PARTIAL :
+			devices_give(im, index, &at, 1, at->resource->element);
+		if (fault)
 			import_say(im, import_entry(im, at->resource->element, "resource %s, for "
 						    "node %s", at->resource->id,
 						    im->node[index].uname),
-				   LEFT_OUT, "%s", at->partial ? SEVERAL : TWO_DEVICES);
+				   LEFT_OUT, "%s", fault);
 	}
 }
 
@@ -230,7 +288,7 @@ static void device_judge(struct import *im, const struct device *device, u64 giv
 	else if (!(device->serves & ~given))
 		import_say(im, entry, NOT_NEEDED, GIVEN);
 	else if (!device->used && device->partial)
-		import_say(im, entry, LEFT_OUT, SEVERAL);
+		import_say(im, entry, LEFT_OUT, PARTIAL);
 	else if (!device->used)
 		import_say(im, entry, NOT_NEEDED, "its nodes use other devices");
 	if (!device->used)

@@ -107,10 +107,10 @@ static const char *ipmi_translate(struct import *im, struct device *device)
 		const char *value = parameter(device, names[i][0]);
 
 		if (value && *value)
-			import_device_set(im, device, names[i][1], value);
+			import_parameter_add(im, &device->parameter, names[i][1], value);
 	}
 	if (value_is(interface, "lanplus"))
-		import_device_set(im, device, "lanplus", "1");
+		import_parameter_add(im, &device->parameter, "lanplus", "1");
 	return NULL;
 }
 

@@ -80,16 +80,12 @@ bool import_fence_timeout_write(struct import *im, struct import_file *file)
 void import_fence_node_write(struct import *im, struct import_file *file, unsigned int node)
 {
 	for (unsigned int i = 0; i < im->node[node].device_count; i++) {
-		const struct device *device = im->node[node].device[i];
-		struct element *origin = device->resource->element;
+		const struct node_device *device = &im->node[node].device[i];
 
-		import_line(im, file, origin, "  FENCE_AGENT", "%s", device->agent);
+		import_line(im, file, device->origin, "  FENCE_AGENT", "%s", device->agent);
 		each_setting(device->parameter, at)
-			import_line(im, file, origin, "    FENCE_PARAM", "%s=%s", at->name,
+			import_line(im, file, device->origin, "    FENCE_PARAM", "%s=%s", at->name,
 				    at->value);
-		if (device->argument)
-			import_line(im, file, origin, "    FENCE_PARAM", "%s=%s", device->argument,
-				    device->plug[node]);
 	}
 }
 
