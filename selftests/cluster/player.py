@@ -341,9 +341,15 @@ class Player:
         leaks.search(self.world)
 
     def step_armed(self):
-        """Waits until two members say that power breaks their tie."""
-        self.until(lambda: [status["cluster"].get("fencing", {}).get("arbiter")
-                            for status in self.world.members().values()] != [True, True] and
+        """Waits until two members can break their tie by power."""
+        def is_armed(status):
+            partners = [node for node in status["nodes"]
+                        if node["name"] != status["self"] and node["status"] == "up"]
+            return status["cluster"].get("fencing", {}).get("arbiter") and all(
+                any(device.get("stop_ns") for device in node.get("fence_devices", ()))
+                for node in partners)
+
+        self.until(lambda: list(map(is_armed, self.world.members().values())) != [True, True] and
                    Finding("expectation", "power does not break the tie"))
 
     def step_switched(self, name, *acts):

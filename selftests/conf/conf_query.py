@@ -117,13 +117,13 @@ class Queries:
                                             second[-1]], lines
 
     def test_query_without_fence_devices(self):
-        """cmquerycl shows the keywords of fence devices as comments, and can leave a tie open"""
-        path, lines, _ = self._fence_lines(*NODES[:5], "--no-tie-breaker")
+        """cmquerycl shows the keywords of fence devices as comments, and two nodes need none"""
+        path, lines, _ = self._fence_lines(*NODES[:5])
         with open(path, encoding="utf-8") as file:
             text = file.read()
         assert not lines and all(f"\n# FENCE_{word} " in text
                                  for word in ("AGENT", "POLICY", "POWER_ON", "TIMEOUT")), text
-        self.bad(self.n1, ["a fence device each"], "cmcheckconf", "-C", path)
+        self.good(self.n1, "cmcheckconf", "-C", path)
 
     def test_query_fence_refusals(self):
         """cmquerycl and cmdeploycl refuse bad fence options, and quote no password"""
@@ -142,8 +142,7 @@ class Queries:
                     (["--fence-file", self.net.dir + "/no-fence-file"], "No such file"),
                     ([*here, "--fence-param", "a=1"], "no --fence-agent"),
                     (["--fence-param", "a=1", *here], "need --fence-agent"),
-                    ([*agent, *here, "-n", "other=10.1.0.2"], "the same machine"),
-                    ([*here, *agent, "-n", "other=10.1.0.2"], "a fence device each")):
+                    ([*agent, *here, "-n", "other=10.1.0.2"], "the same machine")):
                 code, out = self.n1.command(command, *argv)
                 assert code == 2 and words in out and "hunter2" not in out, (command, argv, out)
 
@@ -158,8 +157,6 @@ class Queries:
                     ([f"-nn{i}" for i in range(65)], "up to 64 nodes")):
                 code, out = self.n1.command(command, *argv)
                 assert code == 2 and words in out, (command, argv, out)
-        code, out = self.n1.command("cmquerycl", *NODES[:5])
-        assert code == 2 and "need a quorum server" in out, out
         self.bad(self.n1, ["is called n3"], "cmquerycl", "-k", "-n", "n2=10.1.0.3")
         self.n3.stop()
         self.bad(self.n1, ["node n3:"], "cmquerycl", *NODES)

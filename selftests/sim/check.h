@@ -43,6 +43,7 @@ enum check_stage {
  * struct check
  * @property, @why: of the violation
  * @healthy: bit mask of nodes that nothing was done to and nothing will be
+ * @survivors: bit mask of nodes of which one must stay a member that can serve
  * @stage, @stage_ns: of the liveness part
  * @lost: bit mask of the nodes switched off in CHECK_LOSS
  */
@@ -50,6 +51,7 @@ struct check {
 	const char *property;
 	char why[256];
 	u32 healthy;
+	u32 survivors;
 	enum check_stage stage;
 	u64 stage_ns;
 	u64 together_ns;
@@ -137,6 +139,8 @@ void check_state_init(struct sim_world *world);
 void check_state_free(struct sim_world *world);
 
 /* -- check_live.c: nobody healthy dies; all come together again -- */
+/* The node is about to be reset or switched off. */
+void check_somebody_left(struct sim_world *world, u32 dying);
 void check_verdict(struct sim_world *world, u32 node, enum core_verdict verdict);
 void check_live_start(struct sim_world *world);
 /* The violation is that nodes did not come together. */

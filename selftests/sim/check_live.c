@@ -9,6 +9,7 @@
 
 #define LIVE	"convergence once faults stop"
 #define HEALTHY	"no healthy node is killed"
+#define NOBODY	"nobody left"
 #define CALM	"calm stays calm"
 #define CARRY	"the others carry on"
 #define QUIET_TIMEOUTS	4
@@ -23,8 +24,22 @@ void check_verdict(struct sim_world *world, u32 node, enum core_verdict verdict)
 	struct check *check = &world->check;
 
 	check->kills[verdict]++;
+	check_somebody_left(world, node);
 	if (check->healthy & (1u << node))
 		check_fail(world, HEALTHY, "n%u: %s", node + 1, sim_verdict_name(verdict));
+}
+
+/* Sound only where a story has set check.survivors: faults that leave one of those healthy. */
+void check_somebody_left(struct sim_world *world, u32 dying)
+{
+	u32 others = world->check.survivors & ~(1u << dying);
+
+	if (!(world->check.survivors >> dying & 1) || world->nemesis.over)
+		return;
+	for (u32 node = 0; node < world->params.nodes; node++)
+		if (others >> node & 1 && sim_user_view(world, node) && check_can_act(world, node))
+			return;
+	check_fail(world, NOBODY, "n%u was the last that could serve", dying + 1);
 }
 
 bool check_is_liveness(const struct sim_world *world)

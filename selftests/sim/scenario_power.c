@@ -6,6 +6,7 @@ enum { BUSY, IDLE, STARTS, EPOCH };
 enum { STAGE_END = 10, STAGE_HEAL, STAGE_WORD, STAGE_ON };
 
 #define PAIR		(SCENARIO_POWER)
+#define BARE_PAIR	0
 #define ISOLATED_PAIR	(SCENARIO_POWER | SCENARIO_ISOLATION)
 
 static u32 *roles(struct sim_world *world)
@@ -45,7 +46,6 @@ static void alone_then(struct sim_world *world, u32 stage)
 {
 	undisturbed_then(world, stage);
 	story_expect(world, check_newest(world)->count == 1, "one member is left");
-	story_expect(world, world->power.requests <= 2, "a node that boots switches nobody off");
 }
 
 static void taken_then(struct sim_world *world, u32 stage)
@@ -117,7 +117,7 @@ static void overtaken_begin(struct sim_world *world)
 	after(world, 6, STAGE_END);
 }
 
-/* -- a node that has lost its clients, or is leaving, goes last, unless its partner does too -- */
+/* -- a node that could take no package switches nobody off -- */
 
 static void stranded_begin(struct sim_world *world)
 {
@@ -125,17 +125,122 @@ static void stranded_begin(struct sim_world *world)
 	u32 stranded = 1 + world->params.seed % 3;
 
 	world->params.stranded = stranded;
-	world->check.healthy = 1u << flag[stranded == 1u << flag[BUSY] ? IDLE : BUSY];
-	story_cut(world, 0, 1, true);
+	world->check.healthy = stranded == 3 ? 3 : 3 & ~stranded;
+	story_cut(world, flag[BUSY], flag[IDLE], true);
 	after(world, 20, STAGE_END);
 }
 
 static void stranded_then(struct sim_world *world, u32 stage)
 {
-	if (world->check.healthy == 1u << story(world)->flag[BUSY])
-		alone_then(world, stage);
+	if (world->check.healthy >> story(world)->flag[BUSY] & 1)
+		undisturbed_then(world, stage);
 	else
 		taken_then(world, stage);
+}
+
+/* -- but it believes a device that says "off", and so does the node that has to wait -- */
+
+static void found_off_begin(struct sim_world *world)
+{
+	world->params.stranded = world->params.seed % 2 ? 3 : 0;
+	world->params.power.percent_min = world->params.power.percent_max = 400;
+	after(world, 3, STAGE_ON);
+}
+
+static void found_off_then(struct sim_world *world, u32 stage)
+{
+	if (stage == STAGE_ON)
+		busy_lost_begin(world);
+	else
+		taken_then(world, stage);
+}
+
+/* -- the switch before nodes and devices restarts; the devices may be back first -- */
+
+static void outage_begin(struct sim_world *world)
+{
+	struct sim_rng *rng = &world->rng_fault;
+	u64 timeout_ns = world->params.timeout_ns;
+	u64 outage_ns = sim_rng_range(rng, timeout_ns, 25 * timeout_ns);
+
+	roles(world);
+	world->check.survivors = 3;
+	world->params.reboot = true;
+	world->params.power.behind = true;
+	world->params.power.shared = world->params.seed & 4;
+	world->power.dark_ns = world->now_ns + outage_ns - sim_rng_below(rng, outage_ns);
+	story_cut(world, 0, 1, true);
+	story_later(world, outage_ns, STAGE_HEAL);
+}
+
+static void outage_then(struct sim_world *world, u32 stage)
+{
+	if (stage == STAGE_END) {
+		undisturbed_then(world, stage);
+		return;
+	}
+	story_cut(world, 0, 1, false);
+	after(world, 4, STAGE_END);
+}
+
+/* -- "off" only begins a shutdown, which outlasts the wait of the node that gets it -- */
+
+static void soft_begin(struct sim_world *world)
+{
+	roles(world);
+	world->check.survivors = 3;
+	world->params.power.soft = true;
+	story_cut(world, 0, 1, true);
+	after(world, 20, STAGE_END);
+}
+
+/* -- two nodes and nothing else -- */
+
+static void bare_split_begin(struct sim_world *world)
+{
+	roles(world);
+	world->check.survivors = world->check.healthy = 3;
+	story_cut(world, 0, 1, true);
+	after(world, 12, STAGE_HEAL);
+}
+
+static void bare_lost_begin(struct sim_world *world)
+{
+	u32 *flag = roles(world);
+
+	world->check.survivors = world->check.healthy = 1u << flag[IDLE];
+	story_off(world, flag[BUSY]);
+	after(world, 12, world->params.seed % 2 ? STAGE_WORD : STAGE_ON);
+}
+
+/* -- a node dies at any moment of its join -- */
+
+static void joiner_begin(struct sim_world *world)
+{
+	sim_user_leave(world, 1);
+	after(world, 6, STAGE_ON);
+}
+
+static bool joiner_sees(struct sim_world *world, u32 from, u32 to, struct sim_envelope *envelope)
+{
+	if (story(world)->count == 1 && envelope->message.type == MEMBER_MESSAGE_JOIN) {
+		story(world)->count++;
+		story_later(world, sim_rng_below(&world->rng_fault, 6 * world->params.interval_ns),
+			    STAGE_HEAL);
+	}
+	return true;
+}
+
+static void joiner_then(struct sim_world *world, u32 stage)
+{
+	if (stage == STAGE_ON) {
+		roles(world);
+		story(world)->count = 1;
+		world->check.survivors = 1;
+		sim_node_power_on(world, 1);
+	} else {
+		story_off(world, 1);
+	}
 }
 
 /* -- no device answers: nothing is taken over, and both go on when they meet again -- */
@@ -251,7 +356,7 @@ static void heals_begin(struct sim_world *world)
 
 static void heals_then(struct sim_world *world, u32 stage)
 {
-	if (world->power.requests)
+	if (world->power.login_ns)
 		story_cut(world, 0, 1, false);
 	else
 		story_later(world, world->params.interval_ns, STAGE_HEAL);
@@ -268,9 +373,13 @@ static void binds_begin(struct sim_world *world)
 static bool binds_sees(struct sim_world *world, u32 from, u32 to, struct sim_envelope *envelope)
 {
 	const struct member_message *message = &envelope->message;
+	const struct core_view *view = sim_user_view(world, 1);
 
-	if (!story(world)->count || message->type != MEMBER_MESSAGE_COMMIT || to != 1 ||
-	    message->commit.view.count != 3)
+	if (!story(world)->count || to != 1 || !view || view->count != 2)
+		return true;
+	if (message->type == MEMBER_MESSAGE_PREPARE)
+		return from != 2;
+	if (message->type != MEMBER_MESSAGE_COMMIT || message->commit.view.count != 3)
 		return true;
 	if (!from)
 		story_later(world, 1, STAGE_END);
@@ -300,8 +409,20 @@ const struct scenario scenario_power[] = {
 	  busy_lost_begin, NULL, taken_then },
 	{ "power-bad-disk", "a node that cannot vote switches nobody off", 2, PAIR, 10,
 	  overtaken_begin, NULL, taken_then },
-	{ "power-stranded", "a stranded node goes last, even with the package", 2, PAIR, 12,
+	{ "power-stranded", "a node that could take no package switches nobody off", 2, PAIR, 12,
 	  stranded_begin, NULL, stranded_then },
+	{ "power-found-off", "the answer off needs no turn", 2, PAIR, 10,
+	  found_off_begin, NULL, found_off_then },
+	{ "power-outage", "the devices are behind the network that fails", 2, PAIR, 10,
+	  outage_begin, NULL, outage_then },
+	{ "power-soft", "a node that shuts down switches nobody off", 2, PAIR, 10,
+	  soft_begin, NULL, alone_then },
+	{ "power-joiner", "the death of a joiner costs the member nothing", 2, PAIR, 10,
+	  joiner_begin, joiner_sees, joiner_then },
+	{ "power-none-split", "two nodes without devices keep what they have", 2, BARE_PAIR, 10,
+	  bare_split_begin, NULL, fails_then },
+	{ "power-none-lost", "and take over after a word or a restart", 2, BARE_PAIR, 10,
+	  bare_lost_begin, NULL, silent_then },
 	{ "power-fails", "without a device both wait, and go on together", 2, ISOLATED_PAIR, 10,
 	  fails_begin, NULL, fails_then },
 	{ "power-silent", "a word or a restart replaces a silent device", 2, PAIR, 10,

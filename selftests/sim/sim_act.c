@@ -327,7 +327,7 @@ void sim_act(struct sim_world *world, u32 node, const struct member_action *acti
 		sim_conf_ask(world, node);
 		break;
 	case MEMBER_ACTION_POWER_OFF:
-		sim_power_request(world, node, &action->power.peer, action->power.tie);
+		sim_power_request(world, node, &action->power);
 		break;
 	case MEMBER_ACTION_OUTAGE:
 		break;

@@ -131,7 +131,8 @@ static void loop(struct sim_world *world, struct sim_event *event)
 			if (!world->net.cut[peer][event->node][0] && sim_node_runs(world, peer))
 				member_weigh(n->user.member, peer + 1,
 					     check_packages_of(world, peer));
-		member_stranded(n->user.member, world->params.stranded >> event->node & 1);
+		member_stranded(n->user.member, (world->params.stranded | world->power.stopping) &
+						1u << event->node);
 		/* The node that has the newer generation may have been away at the last attempt. */
 		if (member_outdated(n->user.member) && !sim_rng_below(&world->rng_user, 32))
 			sim_conf_ask(world, event->node);

@@ -68,7 +68,7 @@ def two_nodes():
                             for n in (1, 2)}
     assert "QS_HOST" not in str(got.files) and not settings(got)
     got.says("quorum of two nodes", CARRIED, "cmdrill --fence")
-    got.says("the nodes' networks", NOT_POSSIBLE, "-n n1 -n n2 --no-tie-breaker -C")
+    got.says("the nodes' networks", NOT_POSSIBLE, "-n n1 -n n2 -C")
     for subject in ("resource bmc1, parameter delay", "resource bmc2, parameter pcmk_delay_max",
                     "property priority-fencing-delay"):
         got.says(subject, NOT_NEEDED, "waits by itself")

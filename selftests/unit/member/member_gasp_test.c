@@ -48,13 +48,14 @@ static void half_lives_on_without_an_arbiter(void **state)
 	world_free(w);
 }
 
-static void half_dies_when_the_other_only_falls_silent(void **state)
+static void half_waits_when_the_other_only_falls_silent(void **state)
 {
 	struct world *w = together(2, false);
 
 	world_crash(w, 1);
 	world_run(w, LONG_MS);
-	assert_false(w->node[2].alive);
+	assert_true(w->node[2].alive);
+	assert_int_equal(world_members(w, 2), 0x6);
 	world_free(w);
 }
 
@@ -162,7 +163,7 @@ int main(void)
 		cmocka_unit_test(a_view_without_it_comes_before_silence_is_noticed),
 		cmocka_unit_test(half_lives_on_without_an_arbiter),
 		cmocka_unit_test(the_full_wait_outlasts_last_words),
-		cmocka_unit_test(half_dies_when_the_other_only_falls_silent),
+		cmocka_unit_test(half_waits_when_the_other_only_falls_silent),
 		cmocka_unit_test(an_arbiter_of_the_view_is_asked_all_the_same),
 		cmocka_unit_test(fewer_than_half_die),
 		cmocka_unit_test(late_ones_end_the_wait),

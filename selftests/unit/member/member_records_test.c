@@ -275,6 +275,7 @@ static void after_an_override_a_node_of_a_newer_generation_stays_out(void **stat
 	for (u64 generation = 9; generation <= 10; generation++) {
 		begin(1);
 		s.config.generation = 9;
+		s.config.has_arbiter = true;
 		start(MEMBER_START_JOIN, NULL);
 		hear("2", MEMBER_ERA_EPOCHS);
 		receive(COMMIT, 2, .commit = commit_of(MEMBER_ERA_EPOCHS, "12", 1));

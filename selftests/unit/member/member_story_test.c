@@ -89,7 +89,7 @@ static void two_and_the_quorum_server_lose_one(void **state)
 	world_free(w);
 }
 
-static void two_without_a_quorum_server_stop(void **state)
+static void one_of_two_without_a_quorum_server_keeps_its_view(void **state)
 {
 	struct world *w = world_make(2, false);
 
@@ -97,7 +97,7 @@ static void two_without_a_quorum_server_stop(void **state)
 	assert_int_equal(world_members(w, 1), 0x06);
 	world_crash(w, 2);
 	world_run(w, 3000);
-	assert_false(w->node[1].alive);
+	assert_true(w->node[1].alive);
 	assert_int_equal(w->node[1].seen.views, 1);
 	world_free(w);
 }
@@ -327,7 +327,7 @@ int main(void)
 		cmocka_unit_test(the_lost_one_is_silent_before_it_is_called_safe),
 		cmocka_unit_test(who_loses_all_heartbeats_takes_nobody_along),
 		cmocka_unit_test(two_and_the_quorum_server_lose_one),
-		cmocka_unit_test(two_without_a_quorum_server_stop),
+		cmocka_unit_test(one_of_two_without_a_quorum_server_keeps_its_view),
 		cmocka_unit_test(half_of_the_newest_view_forms_nothing_alone),
 		cmocka_unit_test(leaving_needs_no_wait),
 		cmocka_unit_test(who_is_asked_to_leave_while_it_arms_is_not_evicted),

@@ -10,7 +10,6 @@ static inline void sample_body(struct member_message *m)
 	switch (m->type) {
 	case MEMBER_MESSAGE_HEARD:
 		m->heard.count = sample_nodes(m->heard.peer, 0);
-		m->heard.switches = m->heard.count ? 1ULL << (m->heard.count - 1) : 0;
 		m->heard.switch_ms = 100U * m->heard.count;
 		break;
 	case MEMBER_MESSAGE_PREPARE:

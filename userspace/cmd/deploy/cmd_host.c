@@ -95,13 +95,6 @@ int cmd_hosts_option(struct cmd_hosts *hosts, int option, const char *text)
 
 int cmd_hosts_check(const struct cmd_hosts *hosts)
 {
-	bool by_power = hosts->node[0].fence->agent && hosts->node[1].fence->agent;
-
-	if (hosts->count == 2 && !hosts->server.name[0] && !hosts->lock_lun && !by_power &&
-	    !hosts->no_tie_breaker)
-		return cmd_usage_error("two nodes need a quorum server on a third host: -q HOST; "
-				       "or a lock LUN: -L DEVICE; or a fence device each: "
-				       "--fence-agent NAME");
 	if (hosts->server.name[0] && hosts->lock_lun)
 		return cmd_usage_error("-q and -L exclude each other");
 	if (hosts->lock_lun && hosts->count > CONF_LUN_NODE_ID_MAX)

@@ -28,14 +28,13 @@ struct cmd_host {
 /*
  * @cluster: NULL, or of -c; @server: the name is empty without -q
  * @lock_lun: of the first -L, for the nodes that no -L follows
- * @fence: of the options before the first -n; @no_tie_breaker: two nodes need none yet
+ * @fence: of the options before the first -n
  */
 struct cmd_hosts {
 	const char *cluster;
 	const char *lock_lun;
 	struct cmd_fence fence;
 	struct cmd_fence_text *fence_texts;
-	bool no_tie_breaker;
 	struct cmd_host server;
 	unsigned int count;
 	struct cmd_host node[CONF_NODES_MAX];

@@ -50,8 +50,8 @@ static const struct cmd_help help = {
 	"--restore prepares the hosts that a saved configuration names, and gives them its\n"
 	"scripts and packages. The result is a new cluster, which is not started.\n\n"
 	"  -n NODE   a node, or NODE=ADDRESS if its name does not resolve; once for each\n"
-	"  -q HOST   the quorum server, or HOST=ADDRESS; two nodes need one, a lock LUN,\n"
-	"            or a fence device each\n"
+	"  -q HOST   the quorum server, or HOST=ADDRESS. Without it, a lock LUN or fence\n"
+	"            devices, two nodes take over from a silent node only by your command\n"
 	"  -L DEVICE the lock LUN, an empty shared disk; repeat it after the -n of a node that\n"
 	"            has another name for it\n"
 	CMD_FENCE_HELP("            ")

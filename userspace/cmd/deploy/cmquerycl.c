@@ -11,7 +11,6 @@
 #include <base/base_save.h>
 
 #define PAUSE		1000
-#define NO_TIE_BREAKER	1001
 
 static const struct cmd_help help = {
 	.usage = "[-kv] [-c NAME] [-n NODE]... [-q HOST | -L DEVICE] [-w HOW] [-h FAMILY] "
@@ -21,14 +20,11 @@ static const struct cmd_help help = {
 	"each other, and writes a commented cluster file for cmapplyconf. It changes nothing.\n"
 	"Between subnets it tries the routes, with TCP. The nodes need the same key (cmkeygen).\n\n"
 	"  -n NODE     a node, or NODE=ADDRESS; default: the configured nodes, else this host\n"
-	"  -q HOST     the quorum server; two nodes need one, a lock LUN, or a fence device each\n"
+	"  -q HOST     the quorum server, which breaks a tie\n"
 	"  -L DEVICE   the lock LUN; repeat it after the -n of a node that has another\n"
 	"              name for it\n"
 	CMD_FENCE_HELP("              ")
 	"              A configured node keeps its devices, unless options follow its -n.\n"
-	"  --no-tie-breaker\n"
-	"              write the file although two nodes have none of these, because\n"
-	"              cmimport or you will add their fence devices\n"
 	"  -c NAME     the cluster's name; default: the configured one, else "
 	CMD_CLUSTER_DEFAULT "\n"
 	"  -w HOW      none, local or full: no probing; ARP and neighbour discovery (default);\n"
@@ -73,7 +69,7 @@ static int read_options(int argc, char **argv, struct survey *survey, struct out
 {
 	static const struct option longs[] = {
 		{ "pause", required_argument, NULL, PAUSE },
-		{ "no-tie-breaker", no_argument, NULL, NO_TIE_BREAKER }, CMD_FENCE_LONGS, { }
+		CMD_FENCE_LONGS, { }
 	};
 	int option, code = 0;
 
@@ -91,8 +87,6 @@ static int read_options(int argc, char **argv, struct survey *survey, struct out
 			code = cmd_format_parse(optarg, &output->format);
 		else if (option == PAUSE)
 			code = survey_pause_read(optarg, &output->pause_s);
-		else if (option == NO_TIE_BREAKER)
-			survey->hosts.no_tie_breaker = true;
 		else if (option == 'C')
 			output->path = optarg;
 		else

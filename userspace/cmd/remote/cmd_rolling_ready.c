@@ -34,16 +34,12 @@ static bool breaks_ties(const json_t *status, const char *kind)
 	return base_json_is(arbiter, "status", "up") && base_json_flag(arbiter, "arbiter");
 }
 
-static bool switches_off(const json_t *status, const char *name)
+/* Two members without an arbiter do not need each other's vote to keep their packages. */
+static bool keeps_packages(const json_t *status)
 {
-	const json_t *node = base_json_named(json_object_get(status, "nodes"), name), *device;
 	const json_t *fencing = json_object_get(json_object_get(status, "cluster"), "fencing");
-	size_t at;
 
-	json_array_foreach(json_object_get(node, "fence_devices"), at, device)
-		if (base_json_is(device, "status", "up"))
-			return base_json_flag(fencing, "arbiter");
-	return false;
+	return base_json_flag(fencing, "arbiter");
 }
 
 /* A shutdown may hang or crash before the node has left, so the others must not need its vote. */
@@ -67,10 +63,10 @@ static int quorum_check(const json_t *status, const char *name)
 				 "vote", name);
 	theirs = others > 1 ? NULL : cluster_ask(other, "status", NULL);
 	if (others > 1 || breaks_ties(theirs, "quorum_server") || breaks_ties(theirs, "lock_lun") ||
-	    switches_off(theirs, name))
+	    keeps_packages(theirs))
 		return CMD_OK;
 	return cmd_error("the reboot of %s could cost the quorum: only %s would stay, and it "
-			 "reports no working quorum server, lock LUN or fence device", name, other);
+			 "reports no working quorum server or lock LUN", name, other);
 }
 
 int rolling_check(json_t *record, const json_t *status, const char *name)

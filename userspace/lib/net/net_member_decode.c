@@ -84,7 +84,6 @@ static bool get_heard(const Tocsin__Heard *in, struct member_heard *out)
 	if (!in)
 		return false;
 	out->cut = in->cut;
-	out->switches = in->switches;
 	out->switch_ms = in->switch_ms;
 	return get_nodes(in->n_peer, in->peer, out->peer, &out->count);
 }

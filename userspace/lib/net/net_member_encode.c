@@ -120,7 +120,7 @@ static Tocsin__Heard *put_heard(struct writer *w, const struct member_heard *hea
 	out->n_peer = heard->count;
 	out->cut = heard->cut;
 	out->forgives = PREVIOUS_FORGIVES;
-	out->switches = heard->switches;
+	out->switches = PREVIOUS_SWITCHES;
 	out->switch_ms = heard->switch_ms;
 	return out;
 }

@@ -3,8 +3,6 @@
 
 #include <base/base.h>
 
-#define TEXT_MAX	400
-
 #define for_each_node(search, at, node) \
 	json_array_foreach(json_object_get((search)->status, "nodes"), at, node)
 
@@ -99,7 +97,7 @@ bool problem_find_fencing(const struct problem_search *search)
 	for_each_node(search, at, node) {
 		const char *name = base_json_text(node, "name");
 		size_t count = json_array_size(json_object_get(node, "fence_devices"));
-		const json_t *blocked = count ? seen_with(search, name, "blocked") : NULL;
+		const json_t *blocked = seen_with(search, name, "blocked");
 
 		if (blocked)
 			problem_add(search, "fence_blocked", name,
@@ -121,41 +119,6 @@ json_t *problem_fence_list(const json_t *status, const json_t *reports)
 	return list;
 }
 
-/* Have all devices of the node @name failed for some member? */
-static bool is_unusable(const struct problem_search *search, const char *name)
-{
-	const json_t *observer;
-	size_t at;
-
-	for_each_node(search, at, observer) {
-		const json_t *devices = json_object_get(seen_by(search, observer, name),
-							"fence_devices");
-
-		if (json_array_size(devices) && all_failed(devices))
-			return true;
-	}
-	return false;
-}
-
-/* What keeps the members from relying on power. */
-static void obstacle_print(const struct problem_search *search, char why[TEXT_MAX])
-{
-	const json_t *node;
-	size_t at;
-
-	base_str_copy(why, TEXT_MAX, "each must first hear the other's fence device say on");
-	for_each_node(search, at, node) {
-		const char *name = base_json_text(node, "name");
-
-		if (!base_json_is(node, "status", "up"))
-			continue;
-		if (!json_object_get(node, "fence_devices"))
-			base_str_print(why, TEXT_MAX, "%s has no FENCE_AGENT", name);
-		else if (is_unusable(search, name))
-			base_str_print(why, TEXT_MAX, "no fence device of %s can be used", name);
-	}
-}
-
 bool problem_tie_is_open(const struct problem_search *search)
 {
 	const json_t *nodes = json_object_get(search->status, "nodes");
@@ -167,15 +130,19 @@ bool problem_tie_is_open(const struct problem_search *search)
 
 void problem_find_power_tie(const struct problem_search *search)
 {
-	const json_t *cluster = json_object_get(search->status, "cluster");
-	char why[TEXT_MAX];
+	const json_t *node;
+	size_t at;
 
-	if (!fencing_of(search->status) || json_object_get(cluster, "quorum_server")) {
-		problem_add(search, "no_tie_breaker");
-	} else if (!base_json_flag(fencing_of(search->status), "arbiter")) {
-		obstacle_print(search, why);
-		problem_add(search, "no_tie_breaker", .why = why,
-			    .remedy = "Give both members a fence device that works, or configure a "
-				      "quorum server; see fencing.rst.");
+	if (!base_json_flag(fencing_of(search->status), "arbiter")) {
+		problem_add(search, "no_tie_breaker", .why = "the other one is reset, too");
+		return;
+	}
+	for_each_node(search, at, node) {
+		if (!base_json_is(node, "status", "up") || json_object_get(node, "fence_devices"))
+			continue;
+		problem_add(search, "no_tie_breaker",
+			    .why = "the other one keeps its own packages, and takes over after "
+				   "cmruncl --powered-off");
+		return;
 	}
 }

@@ -9,7 +9,7 @@
 bool problem_find_fencing(const struct problem_search *search);
 /* Return: a new list of only those problems. Only the member that has asked a device knows them. */
 json_t *problem_fence_list(const json_t *status, const json_t *reports);
-/* Two members have no quorum server or lock LUN; adds no_tie_breaker unless power is one. */
+/* Two members have no quorum server or lock LUN; adds no_tie_breaker unless both have devices. */
 void problem_find_power_tie(const struct problem_search *search);
 /* Does this node wait for the power-off that breaks a tie? */
 bool problem_tie_is_open(const struct problem_search *search);

@@ -91,9 +91,9 @@ const struct problem_row problem_table[] = {
 	  "the one that the members rely on. The cluster would not survive the loss of half of its "
 	  "members." },
 	{ "no_tie_breaker", PROBLEM_WARNING, "cluster", TAKEOVER_TIE, 0,
-	  "Two members have no tie-breaker, so if one fails, the other is reset too",
-	  "Bring a third node back, or configure a quorum server, a lock LUN or fence devices; see "
-	  "quorum-server.rst.", "",
+	  "Two members have no tie-breaker, so nothing is taken over if one falls silent",
+	  "For a takeover without you, bring a third node back, or configure a quorum server, a "
+	  "lock LUN or fence devices; see quorum-server.rst.", "",
 	  "The cluster has two members, and no quorum server, lock LUN or pair of fence devices "
 	  "breaks their tie." },
 	{ "configuration_differs", PROBLEM_WARNING, "cluster", TAKEOVER_UNAFFECTED, 0,
@@ -114,8 +114,8 @@ const struct problem_row problem_table[] = {
 	  "{object} could not be switched off, so nothing is taken over from it",
 	  "Repair its network or its fence device. If it has failed, make sure that it is powered "
 	  "off, and then say so.", "cmruncl -f --powered-off {object}",
-	  "The node is silent, and all its fence devices have failed. The members' own packages "
-	  "run on, and the devices are tried again and again." },
+	  "The node is silent, and it has no fence device, or none has switched it off. The "
+	  "members' own packages run on, and the devices are tried again and again." },
 	{ "fence_device_down", PROBLEM_WARNING, "node", TAKEOVER_WEAKENED, PROBLEM_REDUNDANCY,
 	  "Fence device {part} of {object} fails for {node}",
 	  "Check the network from {node} to the device, and its FENCE_PARAM lines; see "

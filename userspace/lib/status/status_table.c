@@ -61,7 +61,7 @@ static const struct status_object lock_lun = { "lock_lun", FIELDS(
 
 static const struct status_object fencing = { "fencing", FIELDS(
 	FIELD("policy", STRING, "FENCE_POLICY: `takeover`, `required` or `ties`."),
-	FIELD("arbiter", BOOLEAN, "The current membership relies on power to break a tie.")
+	FIELD("arbiter", BOOLEAN, "Each of two members goes on alone only when the other is off.")
 ) };
 
 const struct status_object status_cluster = { "cluster", FIELDS(
@@ -85,7 +85,7 @@ const struct status_object status_cluster = { "cluster", FIELDS(
 	PART("quorum_server", OPTIONAL, status_quorum_server,
 	     "The quorum server, if one is configured."),
 	PART("lock_lun", OPTIONAL, lock_lun, "The lock LUN, if one is configured."),
-	PART("fencing", OPTIONAL, fencing, "How fence devices are used, if a node has one.")
+	PART("fencing", OPTIONAL, fencing, "Present with fence devices, or two members alone.")
 ) };
 
 /* ---- nodes ---- */

@@ -14,6 +14,9 @@
 #define PREVIOUS_FORGIVES		true
 #define PREVIOUS_FULL_KNOWN		true
 
+/* Heard.switches. Without it, a coordinator of 0.6 gives up rule 32 for the two members. */
+#define PREVIOUS_SWITCHES		(~0ULL)
+
 /* The flags prepares, probes and inspects in a node's status for the package manager. */
 #define PREVIOUS_STATUS_FLAG		true
 

@@ -120,7 +120,7 @@ void member_open(struct member *m);
 
 /* The number of packages that a node runs (rule 19); at any time. */
 void member_weigh(struct member *m, u16 id, u16 weight);
-/* This node cannot reach the packages' clients (rule 19); at any time. */
+/* This node cannot reach the clients (rule 19), or could take no package (rule 32); any time. */
 void member_stranded(struct member *m, bool stranded);
 
 /**
@@ -214,6 +214,8 @@ bool member_quorum_lost(const struct member *m);
 
 /* The partner that must be off before this member can go on alone (rule 32), or 0. */
 u16 member_power_awaits(const struct member *m);
+/* Has the last request for that partner failed, so that the tie may stay open for long? */
+bool member_power_blocked(const struct member *m);
 
 /* Text for logs, English, no trailing period; never NULL. */
 const char *member_reason_name(enum member_reason reason);

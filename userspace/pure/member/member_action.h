@@ -101,6 +101,25 @@ enum member_reason {
 	MEMBER_REASON_COUNT
 };
 
+/* What a request does if the device says that the node is on (rule 32). */
+enum member_turn {
+	MEMBER_TURN_NOW,	/* it switches the node off, unless that is heard */
+	MEMBER_TURN_LATER,	/* it ends with MEMBER_POWER_ON */
+	MEMBER_TURN_NEVER,	/* it fails */
+};
+
+/**
+ * struct member_request - ask the proved devices of @peer whether it is off, and perhaps switch it
+ * @tie: it is the partner in a view of two; else it is excluded, and may have had nothing
+ * @formed: a formation has missed it, so no record tells what it had
+ */
+struct member_request {
+	struct core_member peer;
+	bool tie;
+	bool formed;
+	enum member_turn turn;
+};
+
 struct member_action {
 	enum member_action_type type;
 	union {
@@ -110,10 +129,7 @@ struct member_action {
 		} send;
 		u64 at_ns;
 		struct core_member peer;
-		struct {
-			struct core_member peer;
-			bool tie;	/* else it is excluded, and may have had nothing */
-		} power;
+		struct member_request power;
 		struct {
 			u64 epoch;
 			struct member_ballot ballot;

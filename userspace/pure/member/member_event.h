@@ -78,8 +78,7 @@ struct member_health {
 /**
  * struct member_device - what this node knows of the devices that switch the node @id
  * @exists: one is configured
- * @stop_ns: from a request until that node stands still; 0: this node cannot break a tie with it,
- *	because no device has answered "on", or because its kernel lacks rule 32
+ * @stop_ns: from a request until that node stands still, as a drill has measured; 0: none has
  */
 struct member_device {
 	u16 id;
@@ -90,6 +89,7 @@ struct member_device {
 enum member_power_result {
 	MEMBER_POWER_FAILED,
 	MEMBER_POWER_OFF,
+	MEMBER_POWER_ON,	/* only for MEMBER_TURN_LATER */
 	MEMBER_POWER_NEEDLESS,	/* it had no package and no hold; never in a tie */
 	MEMBER_POWER_VOUCHED,	/* an administrator says that it is off; no answer to a request */
 };

@@ -132,7 +132,6 @@ void member_heard_fill(struct member *m, struct member_heard *heard)
 	u16 i;
 
 	heard->count = 0;
-	heard->switches = 0;
 	heard->switch_ms = member_device_slowest_ms(m);
 	for (i = 0; i < m->peer_count; i++) {
 		const struct member_peer *peer = &m->peer[i];
@@ -143,7 +142,6 @@ void member_heard_fill(struct member *m, struct member_heard *heard)
 			continue;
 		heard->peer[heard->count].id = peer->id;
 		heard->peer[heard->count].incarnation = peer->incarnation;
-		heard->switches |= (u64)(peer->power.device.stop_ns != 0) << heard->count;
 		heard->count++;
 	}
 }

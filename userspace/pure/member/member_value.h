@@ -56,7 +56,6 @@ struct member_record {
 /* Incarnations that the sender hears and acknowledges, ids ascending. */
 struct member_heard {
 	u64 cut;	/* HEARD only: members heard without a session, by index in its view */
-	u64 switches;	/* those that it can switch off in a tie, by index in @peer (rule 32) */
 	u32 switch_ms;	/* how long its slowest device takes to stop a node */
 	u16 count;
 	struct core_member peer[CORE_VIEW_MEMBERS_MAX];

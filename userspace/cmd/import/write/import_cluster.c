@@ -58,7 +58,7 @@ static const char *tie_breaker_write(struct import *im, struct import_file *file
 	if (import_fenced_count(im) == 2) {
 		import_say(im, entry, CARRIED, "their fence devices break the tie; prove each with "
 			   "cmdrill --fence NODE");
-		return " --no-tie-breaker";
+		return "";
 	}
 	import_line(im, file, NULL, "QS_HOST", UNKNOWN_SERVER);
 	if (im->sbd_disk) {

@@ -7,7 +7,6 @@
 #include <base/base_notify.h>
 
 #include "cmcld_log.h"
-#include "cmcld_stall.h"
 
 /* While it stops, the main thread goes round so often. */
 #define ROUND_US	(10 * BASE_NS_PER_S / BASE_NS_PER_US)
@@ -44,26 +43,11 @@ static int on_shutdown(sd_event_source *source, const struct signalfd_siginfo *i
 	return 0;
 }
 
-static void tie_tell(struct cmcld_stop *stop)
-{
-	const struct cmcld_snapshot *snapshot = cmcld_snapshot_get(stop->publisher);
-	char text[CMCLD_STALL_TEXT];
-	bool waits = snapshot && cmcld_stall_tie_print(snapshot, text);
-
-	cmcld_snapshot_put(stop->publisher);
-	if (waits && !stop->told_tie)
-		cmcld_log(LOG_CRIT, "This node cannot leave yet, and its packages run on: %s. "
-			  "cmviewcl -v shows what to do. If you kill cmcld, no node takes the "
-			  "packages over until it learns that this node is off.", text);
-	stop->told_tie = waits;
-}
-
 static int on_round(sd_event_source *source, uint64_t usec, void *arg)
 {
 	struct cmcld_stop *stop = arg;
 
 	cmcld_keepalive_beat(stop->keepalive);
-	tie_tell(stop);
 	shutdown_follow(stop);
 	sd_event_source_set_time_relative(source, ROUND_US);
 	return sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);

@@ -11,14 +11,13 @@
 /*
  * The caller sets the first four.
  * @machine_stops: the machine is powering off or rebooting
- * @told_tie: the journal says that the leave waits for the end of a tie
  */
 struct cmcld_stop {
 	sd_event *event;
 	struct cmcld_jobs *jobs;
 	struct cmcld_keepalive *keepalive;
 	struct cmcld_publisher *publisher;
-	bool begun, machine_stops, told_tie;
+	bool begun, machine_stops;
 };
 
 /* Takes the signals, which cmcld_main.c blocks in all threads.  @stop must outlast the loop. */

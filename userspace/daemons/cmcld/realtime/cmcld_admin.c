@@ -215,7 +215,6 @@ void cmcld_admin_report(struct cmcld *cmcld, enum member_reason reason, const ch
 static void begin_leave(struct cmcld *cmcld, struct entry *entry)
 {
 	entry->stage = LEAVING;
-	entry->node = cmcld->self;
 	progress(cmcld, entry->id, "Node %s leaves the cluster",
 		 cmcld_node_name(cmcld, cmcld->self));
 	cmcld_log(LOG_NOTICE, "This node is leaving the cluster at an administrator's request");
@@ -294,9 +293,10 @@ void cmcld_admin_left(struct cmcld *cmcld, bool asked)
 	for (int i = 0; i < REQUESTS_MAX; i++) {
 		struct entry *entry = &cmcld->admin->entry[i];
 
+		entry->node = cmcld->self;
 		if (entry->stage != FREE && !asked)
 			refuse_starting_over(cmcld, entry);
-		else if (entry->stage == LEAVING)
+		else if (entry->stage != FREE && entry->op == CMCLD_OP_LEAVE)
 			finish_done(cmcld, entry);
 		else if (entry->stage != FREE)
 			finish(cmcld, entry, ESHUTDOWN, "node %s has left the cluster",
@@ -434,7 +434,7 @@ bool cmcld_admin_leaving(const struct cmcld *cmcld)
 		if (cmcld->admin->entry[i].stage == LEAVE_NEXT ||
 		    cmcld->admin->entry[i].stage == LEAVING)
 			return true;
-	return false;
+	return cmcld_outage_departs(cmcld);
 }
 
 static void begin_hold(struct cmcld *cmcld, struct entry *entry,
@@ -477,6 +477,8 @@ static void begin_package(struct cmcld *cmcld, struct entry *entry,
 		return;
 	}
 	entry->stage = PACKAGES;
+	if (request->op == CMCLD_OP_LEAVE && request->force)
+		cmcld_outage_leave(cmcld);
 	cmcld_pkg_ask(cmcld, entry->id, cmcld_request_package_op(request->op), request);
 }
 

@@ -286,24 +286,15 @@ static void check_arbiter(struct check *check)
 		CONF_SAY(error.remedy, "run qs on a host outside the cluster");
 		conf_report_add(check->report, &error);
 	}
-	/* A QS_ADDR without QS_HOST is a fault of its own. */
+	/* A QS_ADDR without QS_HOST is a fault of its own. Two nodes keep what they have. */
 	if (conf_arbiter_name(check->conf) || cluster->qs.addr || cluster->node_count % 2 ||
-	    !cluster->node_count || cluster->unread & (CONF_UNREAD_ARBITER | CONF_UNREAD_NODES))
+	    cluster->node_count <= 2 || cluster->unread & (CONF_UNREAD_ARBITER | CONF_UNREAD_NODES))
 		return;
-	if (cluster->node_count == 2 && cluster->node[0].fence_count &&
-	    cluster->node[1].fence_count)
-		return;
-	error = start(cluster->node_count == 2 ? CONF_ERROR : CONF_WARNING,
-		      cluster->node[0].place, "QS_HOST", "");
+	error = start(CONF_WARNING, cluster->node[0].place, "QS_HOST", "");
 	CONF_SAY(error.found, "nothing");
-	if (cluster->node_count == 2)
-		CONF_SAY(error.allowed, "two nodes need a quorum server or a lock LUN, or a fence "
-			 "device each: without one, either node's failure stops both");
-	else
-		CONF_SAY(error.allowed, "an even number of nodes: a split into halves stops all");
+	CONF_SAY(error.allowed, "an even number of nodes: a split into halves stops all");
 	CONF_SAY(error.remedy, "run qs on a host outside the cluster and name it in QS_HOST, or "
-		 "give each node a CLUSTER_LOCK_LUN",
-		 cluster->node_count == 2 ? " or a FENCE_AGENT" : "");
+		 "give each node a CLUSTER_LOCK_LUN");
 	conf_report_add(check->report, &error);
 }
 

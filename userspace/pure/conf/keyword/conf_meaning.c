@@ -23,8 +23,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"both IPv4 and IPv6." },
 	[CONF_TAG_QS_HOST] = {
 		"The quorum server, which decides between two equal halves of the cluster. It "
-		"runs on a host outside the cluster. Two nodes need it, a lock LUN or fence "
-		"devices. It is recommended for any even number." },
+		"runs on a host outside the cluster. It is recommended for any even number of "
+		"nodes." },
 	[CONF_TAG_SMART_QUORUM] = {
 		"With on, the half that runs more failover packages wins a tie, at the quorum "
 		"server and at the lock LUN. With off either half may win." },
@@ -55,7 +55,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_FENCE_AGENT] = {
 		"The fence agent with which the other nodes switch this node off. A second line "
 		"begins a second device, which is tried if the first one fails. Two nodes that "
-		"both have one need no quorum server or lock LUN.",
+		"both have one take over without a quorum server or lock LUN.",
 		.absent = "the node is never switched off" },
 	[CONF_TAG_FENCE_PARAM] = {
 		"A parameter of the FENCE_AGENT above it, which gets it on its standard input. "

@@ -92,6 +92,8 @@ int member_form_choose(struct member *m)
 		view->member[view->count].incarnation = f->incarnation[i];
 		view->count++;
 	}
+	if (member_power_fits(m, view))
+		view->arbiter = CORE_ARBITER_POWER;
 	view->coordinator = view->member[0].id;
 	view->hash = core_view_hash(view);
 	core_assert(!core_view_check(view));

@@ -26,15 +26,16 @@ u32 member_device_slowest_ms(const struct member *m)
 	return (u32)member_earlier((ns + CORE_NS_PER_MS - 1) / CORE_NS_PER_MS, ~0U);
 }
 
-void member_power_ask(struct member *m, struct member_peer *peer, u64 incarnation, bool tie)
+void member_power_ask(struct member *m, struct member_peer *peer, u64 incarnation, bool tie,
+		      enum member_turn turn)
 {
 	struct member_action *action = member_act(m, MEMBER_ACTION_POWER_OFF);
 
 	core_assert(!peer->power.asked);
 	peer->power.asked = incarnation;
-	action->power.peer.id = peer->id;
-	action->power.peer.incarnation = incarnation;
-	action->power.tie = tie;
+	action->power = (struct member_request){
+		.peer = { .id = peer->id, .incarnation = incarnation }, .tie = tie, .turn = turn,
+	};
 }
 
 static void off_note(struct member *m, struct member_peer *peer, u64 incarnation)
@@ -66,8 +67,13 @@ static void request_end(struct member *m, struct member_peer *peer, enum member_
 		off_note(m, peer, incarnation);
 		return;
 	}
-	peer->power.failed = incarnation;
+	peer->power.failed = result == MEMBER_POWER_ON ? 0 : incarnation;
 	peer->power.retry_ns = m->now_ns + RETRY_TIMEOUTS * m->config.timeout_ns;
+	if (result == MEMBER_POWER_ON) {
+		member_power_seen_on(m, peer);
+		return;
+	}
+	m->power.turn_ns = MEMBER_NEVER;
 	if (result == MEMBER_POWER_NEEDLESS || m->config.fencing != MEMBER_FENCING_REQUIRED)
 		member_fence_waive(m, peer->id);
 }

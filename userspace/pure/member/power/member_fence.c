@@ -50,7 +50,7 @@ static void coordinator_act(struct member *m, struct member_excluded *excluded)
 		excluded->fenced_ns = m->now_ns;
 	else if (member_may_update(m) &&
 		 (peer->power.failed != gone.incarnation || m->now_ns >= peer->power.retry_ns))
-		member_power_ask(m, peer, gone.incarnation, false);
+		member_power_ask(m, peer, gone.incarnation, false, MEMBER_TURN_NOW);
 }
 
 /* Return: the fencing of this node has just ended. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Two members without an arbiter break their tie by power (membership.rst, rule 32). */
+/* Two members without an arbiter go on alone only with proof (membership.rst, rule 32). */
 #include <member/member_pause.h>
 #include <member/member_state.h>
 
@@ -17,26 +17,9 @@ static struct member_peer *partner_peer(const struct member *m)
 	return member_peer_find((struct member *)m, partner_of(m, &m->installed)->id);
 }
 
-static bool says_switches(const struct member_peer *peer, u64 incarnation, u16 id)
+bool member_power_fits(const struct member *m, const struct core_view *view)
 {
-	if (!peer->has_report || peer->report_incarnation != incarnation)
-		return false;
-	for (u16 i = 0; i < peer->report.count; i++)
-		if (peer->report.peer[i].id == id)
-			return peer->report.switches >> i & 1;
-	return false;
-}
-
-bool member_power_fits(struct member *m, const struct core_view *view)
-{
-	const struct core_member *partner = partner_of(m, view);
-	const struct member_peer *peer;
-
-	if (view->count != 2 || m->config.has_arbiter)
-		return false;
-	peer = member_peer_find(m, partner->id);
-	return peer && peer->power.device.stop_ns &&
-	       says_switches(peer, partner->incarnation, m->config.node_id);
+	return view->count == 2 && !m->config.has_arbiter;
 }
 
 u64 member_power_dead(const struct member *m)
@@ -67,31 +50,9 @@ u16 member_power_awaits(const struct member *m)
 	return peer && m->power.lost && !member_power_dead(m) ? peer->id : 0;
 }
 
-/*
- * A node that cannot reach the clients goes last, then the one with fewer packages, then the one
- * that does not coordinate. Each step lets the partner's device finish.
- */
-static u64 yield_ns(const struct member *m, const struct member_peer *peer)
+bool member_power_blocked(const struct member *m)
 {
-	bool behind = m->weight != peer->weight ? m->weight < peer->weight :
-						  m->installed.coordinator != m->config.node_id;
-	u64 stop_ns = peer->report.switch_ms * CORE_NS_PER_MS;
-
-	return (2 * m->stranded + behind) * (stop_ns + stop_ns / 2 + 2 * m->config.interval_ns);
-}
-
-/* This node's lease does not end, so the partner gets the grace of a member of a majority. */
-static u64 due_ns(const struct member *m, const struct member_peer *peer)
-{
-	const struct member_pause timing = {
-		.interval_ns = m->config.interval_ns, .timeout_ns = m->config.timeout_ns,
-	};
-	u64 at_ns = m->power.lost_ns + member_pause_grace_ns(&timing) + yield_ns(m, peer) +
-		    (peer->arrives ? timing.interval_ns : 0);
-
-	if (peer->power.failed == m->power.lost)
-		at_ns = member_later(at_ns, peer->power.retry_ns);
-	return member_later(at_ns, m->power.check_ns);
+	return member_power_awaits(m) && partner_peer(m)->power.failed == m->power.lost;
 }
 
 /* An accepted value binds (rule 4). Could this node go on under it without its partner? */
@@ -109,12 +70,44 @@ static bool accepted_lets_survive(const struct member *m)
 	       !core_view_holds(value, partner->id, partner->incarnation);
 }
 
-/* It switches the partner off only if it can take over afterwards. */
-static bool may_ask(const struct member *m, const struct member_peer *peer)
+/* Only a node that could take over switches off. The one with more packages goes first. */
+static enum member_turn turn_of(const struct member *m, const struct member_peer *peer)
 {
-	return member_power_awaits(m) && !peer->power.asked && m->promised.counter &&
-	       !m->installing.active && !m->disarmed && accepted_lets_survive(m) &&
-	       member_disk_state(m, m->config.node_id) == MEMBER_DISK_WORKS;
+	bool first = m->weight != peer->weight ? m->weight > peer->weight :
+						 m->installed.coordinator == m->config.node_id;
+
+	if (m->stranded || m->leaving || m->retire.health.disk || !accepted_lets_survive(m))
+		return MEMBER_TURN_NEVER;
+	return first || m->now_ns >= m->power.turn_ns ? MEMBER_TURN_NOW : MEMBER_TURN_LATER;
+}
+
+/* Devices that answer late may have failed for the partner, which then pauses before it asks. */
+void member_power_seen_on(struct member *m, struct member_peer *peer)
+{
+	u64 stop_ns = peer->report.switch_ms * CORE_NS_PER_MS;
+	u64 late_ns = member_earlier(m->now_ns - m->power.due_ns, peer->power.retry_ns - m->now_ns);
+	u64 wait_ns = stop_ns + stop_ns / 2 + 2 * m->config.interval_ns + late_ns;
+
+	if (m->power.lost && m->power.turn_ns == MEMBER_NEVER) {
+		m->power.turn_ns = m->now_ns + wait_ns;
+		member_report(m, MEMBER_REASON_POWER_YIELDS, peer->id, wait_ns, 0);
+	}
+	peer->power.retry_ns = member_earlier(peer->power.retry_ns, m->power.turn_ns);
+}
+
+u64 member_power_tie_deadline(const struct member *m)
+{
+	const struct member_peer *peer = partner_peer(m);
+	u64 at_ns;
+
+	if (!member_power_awaits(m) || peer->power.asked || !m->promised.counter ||
+	    m->installing.active || m->disarmed)
+		return MEMBER_NEVER;
+	/* The first heartbeat after an outage acknowledges nothing (rule 29). */
+	at_ns = m->power.due_ns + (peer->arrives ? m->config.interval_ns : 0);
+	if (!peer->heard)
+		at_ns = member_later(at_ns, peer->power.retry_ns);
+	return member_later(at_ns, m->power.check_ns);
 }
 
 void member_power_checked(struct member *m, int result)
@@ -123,8 +116,13 @@ void member_power_checked(struct member *m, int result)
 	bool checks = m->power.checks;
 
 	m->power.checks = false;
-	if (checks && !result && peer && may_ask(m, peer))
-		member_power_ask(m, peer, m->power.lost, true);
+	if (!checks || result || member_power_tie_deadline(m) == MEMBER_NEVER)
+		return;
+	/* What is heard is the partner's next incarnation. */
+	if (peer->heard)
+		member_power_answered(m, peer->id, MEMBER_POWER_VOUCHED);
+	else
+		member_power_ask(m, peer, m->power.lost, true, turn_of(m, peer));
 }
 
 /* The kernel refuses the promise if this node has stood still, and the partner may have gone on. */
@@ -139,13 +137,18 @@ static void kernel_check(struct member *m)
 	action->promise.ballot = m->promised;
 }
 
-static void loss_note(struct member *m, const struct member_peer *peer, u64 incarnation)
+/* This node's lease does not end, so the partner gets the grace of a member of a majority. */
+static void loss_note(struct member *m, struct member_peer *peer, u64 incarnation)
 {
+	const struct member_pause timing = {
+		.interval_ns = m->config.interval_ns, .timeout_ns = m->config.timeout_ns,
+	};
 	bool just_now = !peer->heard && peer->heard_ns + m->config.timeout_ns > m->now_ns;
 
 	m->power.lost = incarnation;
-	m->power.lost_ns = just_now ? peer->heard_ns : m->now_ns;
-	m->power.told_yields = false;
+	m->power.due_ns = (just_now ? peer->heard_ns : m->now_ns) + member_pause_grace_ns(&timing);
+	m->power.turn_ns = MEMBER_NEVER;
+	peer->power.failed = peer->power.retry_ns = 0;
 }
 
 void member_power_tie_tick(struct member *m)
@@ -153,29 +156,10 @@ void member_power_tie_tick(struct member *m)
 	struct member_peer *peer = partner_peer(m);
 	u64 incarnation = partner_of(m, &m->installed)->incarnation;
 
-	if (!peer || member_hears(m, peer->id, incarnation)) {
+	if (!peer || member_hears(m, peer->id, incarnation))
 		m->power.lost = 0;
-		return;
-	}
-	if (m->power.lost != incarnation)
+	else if (m->power.lost != incarnation)
 		loss_note(m, peer, incarnation);
-	if (!member_power_awaits(m) || peer->power.asked)
-		return;
-	/* A restart could be a clone's start, so it counts only where the device has failed. */
-	if (peer->heard && peer->power.failed == incarnation) {
-		member_power_answered(m, peer->id, MEMBER_POWER_VOUCHED);
-		return;
-	}
-	if (!m->power.told_yields && yield_ns(m, peer))
-		member_report(m, MEMBER_REASON_POWER_YIELDS, peer->id, yield_ns(m, peer), 0);
-	m->power.told_yields = true;
-	if (may_ask(m, peer) && m->now_ns >= due_ns(m, peer))
+	if (m->now_ns >= member_power_tie_deadline(m))
 		kernel_check(m);
-}
-
-u64 member_power_tie_deadline(const struct member *m)
-{
-	const struct member_peer *peer = partner_peer(m);
-
-	return peer && may_ask(m, peer) ? due_ns(m, peer) : MEMBER_NEVER;
 }

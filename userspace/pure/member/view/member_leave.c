@@ -75,7 +75,7 @@ static u16 leave_target(struct member *m)
 	return 0;
 }
 
-/* The last member: no view can be without it, it just goes. */
+/* No view can be without the last member, or be chosen in a blocked tie: the node just goes. */
 static void leave_alone(struct member *m)
 {
 	if (m->call != MEMBER_KERNEL_NONE)
@@ -104,7 +104,7 @@ void member_leave_tick(struct member *m)
 		member_leave_done(m);
 		return;
 	}
-	if (m->installed.count == 1) {
+	if (m->installed.count == 1 || (member_power_blocked(m) && !member_power_busy(m))) {
 		leave_alone(m);
 		return;
 	}

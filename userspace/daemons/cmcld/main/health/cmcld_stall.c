@@ -48,7 +48,7 @@ static bool disk_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_ST
 	return false;
 }
 
-bool cmcld_stall_tie_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_STALL_TEXT])
+static bool tie_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_STALL_TEXT])
 {
 	const struct conf_cluster *cluster = &snapshot->conf->cluster;
 
@@ -76,8 +76,8 @@ static const char *stall_print(const struct cmcld_snapshot *snapshot, char text[
 		return OPEN_PORT;
 	if (disk_print(snapshot, text))
 		return REPAIR_DISK;
-	if (cmcld_stall_tie_print(snapshot, text))
-		return "Wait for its fence device, or follow the advice of cmviewcl -v";
+	if (tie_print(snapshot, text))
+		return "Wait for it or its fence device, or follow the advice of cmviewcl -v";
 	if (loss_print(snapshot, snapshot->self, 0, text))
 		return OPEN_PORT;
 	if (snapshot->isolated.regroups) {
@@ -112,6 +112,9 @@ const char *cmcld_stall_blocks(const struct cmcld_snapshot *snapshot,
 		return NULL;
 	if (!request)
 		return loss_print(snapshot, snapshot->self, peer, text) ? OPEN_PORT : NULL;
+	/* A forced leave does not wait for the end of a tie (cmcld_outage.c). */
+	if (request->op == CMCLD_OP_LEAVE && request->force && tie_print(snapshot, text))
+		return NULL;
 	if ((snapshot->stalled && needs_commit(request->op)) ||
 	    (snapshot->votes_lack && needs_votes(snapshot, request->op)))
 		return stall_print(snapshot, text);
@@ -188,7 +191,7 @@ static void failure_tell(const struct cmcld_snapshot *snapshot, json_t *package)
 	json_array_foreach(json_object_get(package, "services"), at, service)
 		if (json_is_true(json_object_get(service, "failed")))
 			json_object_set_new(service, "status", utf8_string("down"));
-	if (cmcld_stall_tie_print(snapshot, text))
+	if (tie_print(snapshot, text))
 		json_object_set_new(package, "why", utf8_sprintf(
 			"%s; its halt waits, because %s",
 			json_string_value(json_object_get(package, "why")), text));

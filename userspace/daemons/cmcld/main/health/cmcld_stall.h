@@ -18,9 +18,6 @@ const char *cmcld_stall_blocks(const struct cmcld_snapshot *snapshot,
 			       const struct cmcld_request *request, u16 peer,
 			       char text[CMCLD_STALL_TEXT]);
 
-/* Do two members wait for a fence device to break their tie? Then @text names the silent one. */
-bool cmcld_stall_tie_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_STALL_TEXT]);
-
 /* Complete the JSON of the cluster, or of the node or package at @index.  Return: @json. */
 json_t *cmcld_stall_of_cluster(const struct cmcld_snapshot *snapshot, json_t *json);
 json_t *cmcld_stall_of_node(const struct cmcld_snapshot *snapshot, int index, json_t *json);

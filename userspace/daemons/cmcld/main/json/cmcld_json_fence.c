@@ -3,7 +3,7 @@
 
 void cmcld_json_fence_cluster(const struct cmcld_snapshot *snapshot, json_t *cluster)
 {
-	if (!conf_has_fence_device(snapshot->conf))
+	if (!conf_has_fence_device(snapshot->conf) && !core_view_by_power(&snapshot->view))
 		return;
 	json_object_set_new(cluster, "fencing", utf8_pack(
 		"{s:s, s:b}",
@@ -35,16 +35,13 @@ void cmcld_json_fence_node(const struct cmcld_snapshot *snapshot, int index, jso
 	};
 	const struct conf_node *configured = &snapshot->conf->cluster.node[index];
 	const struct cmcld_fenced *fenced = &snapshot->node[index].fenced;
-	json_t *devices;
+	json_t *devices = configured->fence_count ? json_array() : NULL;
 
-	if (!configured->fence_count)
-		return;
-	devices = json_array();
 	for (u8 i = 0; i < configured->fence_count; i++)
 		json_array_append_new(devices, device_json(
 			i, conf_fence_name(snapshot->conf, &configured->fence[i]),
 			&fenced->device[i]));
-	json_object_update_new(node, utf8_pack("{s:o, s:s*, s:s*}", "fence_devices", devices,
+	json_object_update_new(node, utf8_pack("{s:o*, s:s*, s:s*}", "fence_devices", devices,
 					       "fencing", names[fenced->fencing],
 					       "fencing_why", *fenced->why ? fenced->why : NULL));
 }

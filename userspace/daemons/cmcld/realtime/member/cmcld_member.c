@@ -267,7 +267,7 @@ static void carry_out(struct cmcld *cmcld, const struct member_action *action)
 		cmcld_outage_withdraw(cmcld, action->withdraw);
 		break;
 	case MEMBER_ACTION_POWER_OFF:
-		cmcld_power_off(cmcld, &action->power.peer, action->power.tie);
+		cmcld_power_off(cmcld, &action->power);
 		break;
 	case MEMBER_ACTION_REPORT:
 		cmcld_report(cmcld, action);
@@ -339,6 +339,9 @@ static void on_timer(void *arg, u64 now_ns)
 {
 	struct member_event event = { .type = MEMBER_EVENT_TIMER };
 
+	/* A request to leave may have come or gone since the partner fell silent. */
+	if (member_power_awaits(cmcld_member_library(arg)))
+		cmcld_member_weigh(arg);
 	give(arg, &event);
 }
 

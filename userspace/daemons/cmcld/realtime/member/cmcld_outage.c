@@ -13,6 +13,7 @@
 #include "cmcld_nodes.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
+#include "cmcld_resource_cmd.h"
 
 #define LOOK_NS		(100 * BASE_NS_PER_MS)
 #define UNTOLD_NS_MAX	(2 * BASE_NS_PER_S)
@@ -22,10 +23,11 @@
  * @since_ns: 0: there is none
  * @lost: as it is shown; bit b of [a]: the node at index a has no session with the one at b
  * @halts: what the package library was told of @withdraws
+ * @leaves: a forced leave is under way; @departs: it withdraws, because a tie is blocked
  */
 struct cmcld_outage {
 	int timer;
-	bool withdraws, halts;
+	bool withdraws, halts, leaves, departs;
 	u64 since_ns;
 	u64 lost[CONF_NODES_MAX];
 };
@@ -129,10 +131,37 @@ static enum member_load load_of(const struct cmcld *cmcld)
 	return cmcld->outage->withdraws ? MEMBER_LOAD_STUCK : MEMBER_LOAD_BUSY;
 }
 
+/*
+ * Halts the packages and leaves while a tie is blocked, which lets nothing be committed.
+ * If the tie ends first, the request to leave goes on as usual.
+ */
+static void leave_follow(struct cmcld *cmcld, u64 now_ns)
+{
+	const struct member *member = cmcld_member_library(cmcld);
+	struct cmcld_outage *outage = cmcld->outage;
+	bool departs;
+
+	if (!outage->leaves || cmcld_member_phase(cmcld) == MEMBER_PHASE_LEAVING)
+		return;
+	outage->leaves = cmcld_admin_leave_asked(cmcld);
+	departs = outage->leaves &&
+		  (outage->departs ? member_power_awaits(member) : member_power_blocked(member));
+	if (departs && !outage->departs)
+		cmcld_log(LOG_WARNING, "This node halts its packages and leaves without its silent "
+			  "partner, which takes over only when it learns that this node is off");
+	if (departs != outage->departs)
+		outage->withdraws = outage->departs = departs;
+	cmcld_loop_timer_set(cmcld->loop, outage->timer, now_ns + LOOK_NS);
+	if (departs && outage->halts && load_of(cmcld) == MEMBER_LOAD_NONE &&
+	    cmcld_resource_cmd_halted(cmcld))
+		cmcld_member_leave(cmcld);
+}
+
 static void on_timer(void *arg, u64 now_ns)
 {
 	struct cmcld *cmcld = arg;
 
+	leave_follow(cmcld, now_ns);
 	packages_tell(cmcld);
 	if (member_outage(cmcld_member_library(cmcld))) {
 		cmcld_loop_timer_set(cmcld->loop, cmcld->outage->timer, now_ns + LOOK_NS);
@@ -159,6 +188,17 @@ void cmcld_outage_withdraw(struct cmcld *cmcld, bool withdraw)
 {
 	cmcld->outage->withdraws = withdraw;
 	cmcld_loop_timer_set(cmcld->loop, cmcld->outage->timer, base_clock_ns());
+}
+
+void cmcld_outage_leave(struct cmcld *cmcld)
+{
+	cmcld->outage->leaves = true;
+	cmcld_loop_timer_set(cmcld->loop, cmcld->outage->timer, base_clock_ns());
+}
+
+bool cmcld_outage_departs(const struct cmcld *cmcld)
+{
+	return cmcld->outage->departs;
 }
 
 bool cmcld_outage_withdraws(const struct cmcld *cmcld)

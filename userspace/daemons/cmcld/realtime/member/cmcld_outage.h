@@ -19,6 +19,11 @@ void cmcld_outage_destroy(struct cmcld *cmcld);
 void cmcld_outage_begin(struct cmcld *cmcld);
 void cmcld_outage_withdraw(struct cmcld *cmcld, bool withdraw);
 
+/* A forced leave has begun. It does not wait for the end of a tie (rule 32). */
+void cmcld_outage_leave(struct cmcld *cmcld);
+/* Does this node halt its packages in order to leave such a tie? */
+bool cmcld_outage_departs(const struct cmcld *cmcld);
+
 bool cmcld_outage_withdraws(const struct cmcld *cmcld);
 /* Return: false, unless a session is what this node lacks to become a member. */
 bool cmcld_outage_waits(const struct cmcld *cmcld, struct cmcld_wait *wait);

@@ -182,12 +182,14 @@ bool cmcld_tie_near(struct cmcld *cmcld, u64 *wait_ns)
 	return false;
 }
 
-/* A node that switched its partner off and then left would leave no member behind. */
-static bool leaves_tie_by_power(const struct cmcld *cmcld)
+/* If such a node switched its partner off, no member would run the packages. */
+static bool takes_no_package(const struct cmcld *cmcld)
 {
 	const struct core_view *view = cmcld_member_view(cmcld);
 
-	return view && core_view_by_power(view) && cmcld_admin_leave_asked(cmcld);
+	return view && core_view_by_power(view) &&
+	       (cmcld_admin_leave_asked(cmcld) ||
+		pkg_in_standby(cmcld_pkg_library(cmcld), cmcld->self));
 }
 
 void cmcld_tie_weigh(struct cmcld *cmcld, struct member *member)
@@ -196,7 +198,7 @@ void cmcld_tie_weigh(struct cmcld *cmcld, struct member *member)
 	u16 weight[CORE_NODE_ID_MAX + 1] = { 0 };
 	struct pkg_status status;
 
-	member_stranded(member, cmcld_subnet_stranded(cmcld) || leaves_tie_by_power(cmcld));
+	member_stranded(member, cmcld_subnet_stranded(cmcld) || takes_no_package(cmcld));
 	if (!conf->cluster.smart_quorum &&
 	    (conf_arbiter_name(conf) || !conf_has_fence_device(conf)))
 		return;

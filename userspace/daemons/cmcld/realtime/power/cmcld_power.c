@@ -178,8 +178,9 @@ static void on_orders(void *arg, u32 events)
 /* ---- from the rest of cmcld ---- */
 
 /* It only notes the request: the packages have yet to see the actions that follow this one. */
-void cmcld_power_off(struct cmcld *cmcld, const struct core_member *peer, bool tie)
+void cmcld_power_off(struct cmcld *cmcld, const struct member_request *request)
 {
+	const struct core_member *peer = &request->peer;
 	struct cmcld_target *target = target_find(cmcld, peer->id);
 
 	core_assert(target);
@@ -192,7 +193,9 @@ void cmcld_power_off(struct cmcld *cmcld, const struct core_member *peer, bool t
 		target->failed = false;
 		target->why[0] = '\0';
 	}
-	target->tie = tie;
+	target->tie = request->tie;
+	target->turn = request->turn;
+	target->formed = request->formed;
 	target->left_off = false;
 	target->requested = true;
 	target->done = 0;
@@ -288,7 +291,7 @@ void cmcld_power_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snap
 		const struct cmcld_target *target = target_find(cmcld, cluster->node[i].id);
 		struct cmcld_fenced *fenced = &snapshot->node[i].fenced;
 
-		if (!target || !cluster->node[i].fence_count)
+		if (!target)
 			continue;
 		for (u8 k = 0; k < cluster->node[i].fence_count; k++)
 			fenced->device[k] = target->device[k].status;

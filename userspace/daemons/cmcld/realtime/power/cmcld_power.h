@@ -3,6 +3,8 @@
 #ifndef CMCLD_POWER_H
 #define CMCLD_POWER_H
 
+#include <member/member.h>
+
 #include "cmcld.h"
 
 /* @socket: as for fence_ask(); it outlives the thread. Return: 0 or -errno. */
@@ -14,7 +16,7 @@ void cmcld_power_configure(struct cmcld *cmcld);
 /* Events of the heartbeat. */
 void cmcld_power_kernel_event(struct cmcld *cmcld, const struct core_event *event);
 /* MEMBER_ACTION_POWER_OFF */
-void cmcld_power_off(struct cmcld *cmcld, const struct core_member *peer, bool tie);
+void cmcld_power_off(struct cmcld *cmcld, const struct member_request *request);
 /* CMCLD_OP_POWERED_OFF */
 void cmcld_power_request(struct cmcld *cmcld, const struct cmcld_request *request);
 

@@ -110,7 +110,7 @@ static int device_choose(const struct cmcld *cmcld, const struct cmcld_target *t
 /* A device may take long to fail. Meanwhile a partner may be back, or an excluded node rebooted. */
 bool cmcld_switch_is_void(const struct cmcld_target *target)
 {
-	return target->heard && target->tie == (target->heard == target->lost);
+	return target->heard && (target->tie || target->heard != target->lost);
 }
 
 static void why_set(struct cmcld *cmcld, struct cmcld_target *target, const char *why)
@@ -136,7 +136,15 @@ static void off_asked(struct cmcld *cmcld, struct cmcld_target *target,
 
 	if (answer->stop_ms == FENCE_DISPROVED) {
 		why_set(cmcld, target, FENCE_DISPROVED_WHY);
+	} else if (answer->state == FENCE_IS_ON && target->turn == MEMBER_TURN_NEVER) {
+		why_set(cmcld, target, "it is on, and this node may not switch it off");
+	} else if (answer->state == FENCE_IS_ON && target->turn == MEMBER_TURN_LATER) {
+		cmcld_device_checked(cmcld, target, answer);
+		off_end(cmcld, target, MEMBER_POWER_ON);
 	} else if (answer->state == FENCE_IS_ON) {
+		cmcld_log(LOG_WARNING, "Switching node %s off, %s",
+			  cmcld_node_name(cmcld, target->id),
+			  target->tie ? "to break the tie" : "before its takeover");
 		cmcld_device_checked(cmcld, target, answer);
 		device->owed = true;
 		device->on_ns = device->attempts = 0;
@@ -155,7 +163,7 @@ void cmcld_switch_off(struct cmcld *cmcld, struct cmcld_target *target)
 	const char *node = cmcld_node_name(cmcld, target->id);
 	int device = device_choose(cmcld, target);
 
-	if (!target->done && !target->tie && has_nothing(cmcld, target->id)) {
+	if (!target->done && !target->tie && !target->formed && has_nothing(cmcld, target->id)) {
 		cmcld_log(LOG_INFO, "Node %s is not switched off: it had no package and no hold",
 			  node);
 		off_end(cmcld, target, MEMBER_POWER_NEEDLESS);
@@ -168,12 +176,9 @@ void cmcld_switch_off(struct cmcld *cmcld, struct cmcld_target *target)
 		off_end(cmcld, target, MEMBER_POWER_FAILED);
 		return;
 	}
-	if (!target->done && !target->failed) {
-		cmcld_log(LOG_WARNING, "Switching node %s off, %s", node,
-			  target->tie ? "to break the tie" : "before its takeover");
+	if (!target->done && !target->failed)
 		cmcld_event("fence-begin", "peer=%s incarnation=%016" PRIx64 " tie=%d", node,
 			    target->lost, target->tie);
-	}
 	if (device < 0) {
 		if (!target->done)
 			base_str_copy(target->why, sizeof(target->why), "it has no FENCE_AGENT");

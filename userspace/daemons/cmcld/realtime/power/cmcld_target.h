@@ -3,6 +3,8 @@
 #ifndef CMCLD_TARGET_H
 #define CMCLD_TARGET_H
 
+#include <member/member.h>
+
 #include "cmcld.h"
 
 /**
@@ -53,7 +55,8 @@ struct cmcld_target {
 	struct fence_answer doubt;
 	u64 doubt_ns;
 	u64 lost, asked_ns;
-	bool requested, tie, failed, is_off, left_off;
+	enum member_turn turn;
+	bool requested, tie, formed, failed, is_off, left_off;
 	u8 done;
 	char why[FENCE_TEXT_MAX];
 	struct cmcld_order order;
