@@ -31,7 +31,7 @@ class Judge:
         """What must hold at every moment."""
         for older, newer in self.world.ledger.twice():
             raise Finding("runs twice", f"{older}, and {newer}")
-        if text := survivors.all_off(self.downs, self.world.nodes):
+        if text := self._nobody_left():
             raise Finding("nobody left", text)
         text = self.downs.unaccounted(self.world.nodes)
         if self.player.faults.recovers and (harm := self._needless()):
@@ -40,6 +40,15 @@ class Judge:
             raise Finding("node down", text)
         for check in self.also:
             check()
+
+    def _nobody_left(self):
+        """Beside a node of an earlier release, two members may still end together."""
+        mixed = self.player.hearing.earlier and not self.world.release
+        no_arbiter = all(isinstance(version, dict) and
+                         not {"qs_host", "cluster_lock_lun"} & set(version)
+                         for version in self.book.possible(book.CLUSTER))
+        return survivors.all_off(self.downs, self.world.nodes) or (
+            no_arbiter and not mixed and survivors.none_serves(self.downs, self.world.nodes))
 
     def _needless(self):
         known = self.player.hearing.known()

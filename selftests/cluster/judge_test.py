@@ -157,6 +157,32 @@ def test_all_off():
     assert found(*slowly, cut_until=105) and not found(*slowly)
 
 
+def test_none_serves():
+    """a healthy one of two members outlasts the other, and is not isolated either"""
+    def found(log, text, members="ab", fault="power", partner_lost=True, returns=False):
+        lab = _Lab(*members)
+        lab.downs.stage(fault, "b")
+        lab["b"].logs["console"] += [(lab.ms, survivors.OFF)] * partner_lost
+        lab["a"].logs[log].append((lab.ms + 1000, text))
+        lab.ms += 2000
+        if returns:
+            lab.view(*members)
+        return survivors.none_serves(lab.downs, lab.values())
+
+    for loss in ("console", downs.PANIC), ("journal", survivors.ISOLATED):
+        assert found(*loss) and found(*loss, fault="cut switch")
+        assert not found(*loss, members="abc") and not found(*loss, fault="node a stop cmcld")
+        assert not found(*loss, partner_lost=False) and not found(*loss, returns=True)
+    assert not found("console", survivors.OFF)
+    for state in survivors.OFF, survivors.ON:
+        lab = _Lab("a", "b", "c")
+        lab["c"].logs["console"].append((1000, state))
+        lab.view("a", "b")
+        for name in "ab":
+            lab[name].logs["console"].append((lab.ms + 1000, downs.PANIC))
+        assert bool(survivors.none_serves(lab.downs, lab.values())) == (state == survivors.OFF)
+
+
 def test_book():
     """a command that fails may have changed the configuration or not; one that succeeds has"""
     kept, files, command = book.Book(), {}, "cmapplyconf -f -P p1.pkg"
@@ -224,4 +250,5 @@ def test_leaks():
 
 
 TESTS = (test_runs_twice, test_node_down, test_recoveries, test_switch, test_power_off,
-         test_all_off, test_book, test_advice, test_refused, test_duty, test_leaks)
+         test_all_off, test_none_serves, test_book, test_advice, test_refused, test_duty,
+         test_leaks)
