@@ -3,7 +3,7 @@
 #include "scenario.h"
 
 enum { VICTIM };
-enum { STAGE_END = 10, STAGE_LOOK, STAGE_WORD };
+enum { STAGE_END = 10, STAGE_LOOK, STAGE_WORD, STAGE_RESTART };
 
 #define REQUIRED	(SCENARIO_POWER | SCENARIO_REQUIRED)
 
@@ -103,6 +103,32 @@ static void required_then(struct sim_world *world, u32 stage)
 	after(world, 4, STAGE_END);
 }
 
+/* -- the other nodes restart, before or after they have excluded the paused one -- */
+
+static void restart_begin(struct sim_world *world)
+{
+	owner_pause(world);
+	world->params.power.fail_ppm = SIM_PPM;
+	after(world, world->params.seed & 4 ? 0 : 4, STAGE_RESTART);
+}
+
+static void restart_then(struct sim_world *world, u32 stage)
+{
+	u32 victim = story(world)->flag[VICTIM];
+
+	if (stage != STAGE_RESTART) {
+		required_then(world, stage);
+		return;
+	}
+	for (u32 node = 0; node < world->params.nodes; node++) {
+		if (node == victim)
+			continue;
+		story_off(world, node);
+		sim_node_power_on(world, node);
+	}
+	after(world, 18, STAGE_WORD);
+}
+
 /* -- a node that panics or leaves is not switched off -- */
 
 static void spared_begin(struct sim_world *world)
@@ -157,6 +183,8 @@ const struct scenario scenario_fence[] = {
 	  fails_begin, NULL, taken_then },
 	{ "fence-required", "or the cluster waits for an administrator's word", 3, REQUIRED, 10,
 	  required_begin, NULL, required_then },
+	{ "fence-restart", "also after a restart of the others", 3, REQUIRED, 10,
+	  restart_begin, NULL, restart_then },
 	{ "fence-spared", "a node that panics or leaves keeps its power", 3, REQUIRED, 10,
 	  spared_begin, NULL, spared_then },
 	{ "fence-returns", "no node joins while a request may hit it", 3, SCENARIO_POWER, 10,

@@ -169,6 +169,7 @@ void sim_hold_view(struct sim_world *world, u32 node, const struct core_view *vi
 	struct hold_event event = { .type = HOLD_VIEW, .view = view };
 	struct member_wait wait[MEMBER_WAITS_MAX];
 
+	event.missed = member_fence_missed(world->node[node].user.member);
 	event.no_waits = !member_waits(world->node[node].user.member,
 				       sim_node_clock(world, node), wait, MEMBER_WAITS_MAX);
 	give(world, node, &event);
@@ -183,6 +184,7 @@ void sim_hold_safe(struct sim_world *world, u32 node, const struct core_member *
 {
 	struct hold_event event = { .type = HOLD_SAFE };
 
+	event.missed = member_fence_missed(world->node[node].user.member);
 	event.safe.node = member->id;
 	event.safe.incarnation = member->incarnation;
 	give(world, node, &event);

@@ -358,6 +358,7 @@ void sim_pkg_view(struct sim_world *world, u32 node, const struct core_view *vie
 
 	begin(world, node);
 	acts_on[node] = *view;
+	event.missed = member_fence_missed(world->node[node].user.member);
 	event.no_waits = !member_waits(world->node[node].user.member,
 				       sim_node_clock(world, node), wait, MEMBER_WAITS_MAX);
 	sim_pkg_give(world, node, &event);
@@ -374,6 +375,7 @@ void sim_pkg_safe(struct sim_world *world, u32 node, const struct core_member *m
 	struct pkg_event event = { .type = PKG_SAFE };
 
 	begin(world, node);
+	event.missed = member_fence_missed(world->node[node].user.member);
 	event.safe.node = member->id;
 	event.safe.incarnation = member->incarnation;
 	sim_pkg_give(world, node, &event);

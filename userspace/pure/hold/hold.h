@@ -22,7 +22,7 @@
  *      record of the adopted state before its first HOLD_VIEW.
  *   2. HOLD_TIMER comes when all actions of the membership have been carried out, and
  *      says what member_may_update() says then: nothing is decided at other times.
- *   3. HOLD_SAFE and no_waits of HOLD_VIEW: as PKG_SAFE and PKG_VIEW, pkg/pkg.h,
+ *   3. HOLD_SAFE, no_waits and missed: as PKG_SAFE and PKG_VIEW, pkg/pkg.h,
  *      points 3 and 5.
  *   4. HOLD_PROPOSE is handed to the membership once.  HOLD_FAILED says that it will
  *      never be committed.
@@ -103,6 +103,7 @@ enum hold_event_type {
 struct hold_event {
 	enum hold_event_type type;
 	bool no_waits;			/* HOLD_VIEW */
+	bool missed;			/* HOLD_VIEW, HOLD_SAFE */
 	union {
 		bool may_update;	/* HOLD_TIMER */
 		const struct core_view *view;

@@ -193,9 +193,9 @@ static bool want_new(struct hold *hold, struct hold_wish *wish)
 {
 	u16 n;
 
-	if (hold->now_ns < hold->first_ns) {
+	if (hold->missed || hold->now_ns < hold->first_ns) {
 		reply(hold, wish, HOLD_ANSWER_WAIT, NULL);
-		decide_at(hold, hold->first_ns);
+		decide_at(hold, hold->missed ? hold->now_ns + HOLD_AGAIN_NS : hold->first_ns);
 		return false;
 	}
 	n = slot_new(hold);

@@ -83,6 +83,7 @@ struct hold {
 	u64 takeover_wait_ns;
 	struct core_view view;		/* epoch 0: none yet */
 	u64 first_ns;			/* from then on what has no record is free */
+	bool missed;			/* but not before a node is off */
 	u64 safe_incarnation[CORE_NODE_ID_MAX + 1];
 	u64 fenced_incarnation[CORE_NODE_ID_MAX + 1];	/* see hold_await_fencing() */
 	u64 full_ns[CORE_NODE_ID_MAX + 1];	/* the end of the full wait for it */

@@ -159,9 +159,11 @@ static void dispatch(struct hold *hold, const struct hold_event *event)
 		step_timer(hold, event->may_update);
 		break;
 	case HOLD_VIEW:
+		hold->missed = event->missed;
 		step_view(hold, event->view, event->no_waits);
 		break;
 	case HOLD_SAFE:
+		hold->missed = event->missed;
 		if (event->safe.node && event->safe.node <= CORE_NODE_ID_MAX &&
 		    !core_view_holds(&hold->view, event->safe.node, event->safe.incarnation)) {
 			hold->safe_incarnation[event->safe.node] = event->safe.incarnation;

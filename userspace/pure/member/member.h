@@ -212,6 +212,11 @@ enum member_refusal member_arbiter_refusal(const struct member *m);
 /* Has this node lacked a quorum in the installed view (rule 25)? The next view ends that. */
 bool member_quorum_lost(const struct member *m);
 
+/* Stands for the unknown incarnation of a node that was no member before a formation. */
+#define MEMBER_INCARNATION_ABSENT	(~0ULL)
+/* Must a node be off that a formation has missed, before anything without a record may start? */
+bool member_fence_missed(const struct member *m);
+
 /* The partner that must be off before this member can go on alone (rule 32), or 0. */
 u16 member_power_awaits(const struct member *m);
 /* Has the last request for that partner failed, so that the tie may stay open for long? */

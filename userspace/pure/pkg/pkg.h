@@ -38,7 +38,7 @@
  *   5. PKG_VIEW has no_waits only when no exclusion's wait is running, not even a
  *	full one.  A cluster that was formed anew has no records; who ran a package
  *	before may not be dead yet.  Without no_waits such a package is first
- *	started L' after the view.
+ *	started L' after the view, and never while member_fence_missed() says missed.
  */
 #ifndef TOCSIN_PKG_H
 #define TOCSIN_PKG_H
@@ -102,6 +102,7 @@ struct pkg_found {
 struct pkg_event {
 	enum pkg_event_type type;
 	bool no_waits;			/* PKG_VIEW: see contract 5 */
+	bool missed;			/* PKG_VIEW, PKG_SAFE: likewise */
 	union {
 		const struct core_view *view;
 		struct {

@@ -285,6 +285,7 @@ static void step_safe(struct pkg *pkg, const struct pkg_event *event)
 	if (!event->safe.node || event->safe.node > CORE_NODE_ID_MAX ||
 	    core_view_holds(&pkg->view, event->safe.node, event->safe.incarnation))
 		return;
+	pkg->missed = event->missed;
 	pkg->safe_incarnation[event->safe.node] = event->safe.incarnation;
 	pkg->full_ns[event->safe.node] = pkg->now_ns + event->safe.rest_ns;
 }
@@ -305,6 +306,7 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 	case PKG_TIMER:
 		break;
 	case PKG_VIEW:
+		pkg->missed = event->missed;
 		step_view(pkg, event->view, event->no_waits);
 		break;
 	case PKG_MIGRATION_NEWS:

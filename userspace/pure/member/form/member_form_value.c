@@ -116,6 +116,7 @@ static bool wait_add(const struct member *m, struct member_commit *commit,
 	commit->wait[i].id = gone->id;
 	commit->wait[i].incarnation = gone->incarnation;
 	commit->wait[i].clean = false;
+	commit->wait[i].fencing = member_fence_wanted(m, gone);
 	commit->wait[i].remaining_ns = m->takeover_wait_ns;
 	commit->wait_count++;
 	return true;
@@ -127,6 +128,28 @@ static bool waits_add(const struct member *m, struct member_commit *commit,
 	for (u16 i = 0; i < view->count && !member_view_is_halted(view); i++)
 		if (!wait_add(m, commit, &view->member[i]))
 			return false;
+	return true;
+}
+
+/*
+ * Rule 31: no disk tells whether a node that was excluded earlier has been switched off since.
+ * Only a handover knows that a node has stopped, or that the administrator has said so.
+ */
+static bool absent_add(const struct member *m, struct member_commit *commit)
+{
+	const struct core_view *last = &m->form.census.committed;
+
+	for (u16 i = 0; i < m->config.node_count; i++) {
+		struct core_member node = {
+			.id = m->config.node[i], .incarnation = MEMBER_INCARNATION_ABSENT,
+		};
+		int at = core_view_find(last, node.id);
+		bool unknown = member_view_is_halted(last) ?
+			       at >= 0 && member_view_was_away(last, (u16)at) : at < 0;
+
+		if (unknown && !wait_add(m, commit, &node))
+			return false;
+	}
 	return true;
 }
 
@@ -145,5 +168,5 @@ bool member_form_waits(const struct member *m, struct member_commit *commit)
 		if (census->seen[i].view.epoch > census->committed.epoch &&
 		    !waits_add(m, commit, &census->seen[i].view))
 			return false;
-	return true;
+	return m->config.fencing != MEMBER_FENCING_REQUIRED || absent_add(m, commit);
 }

@@ -26,16 +26,11 @@ u32 member_device_slowest_ms(const struct member *m)
 	return (u32)member_earlier((ns + CORE_NS_PER_MS - 1) / CORE_NS_PER_MS, ~0U);
 }
 
-void member_power_ask(struct member *m, struct member_peer *peer, u64 incarnation, bool tie,
-		      enum member_turn turn)
+void member_power_ask(struct member *m, struct member_peer *peer, struct member_request request)
 {
-	struct member_action *action = member_act(m, MEMBER_ACTION_POWER_OFF);
-
 	core_assert(!peer->power.asked);
-	peer->power.asked = incarnation;
-	action->power = (struct member_request){
-		.peer = { .id = peer->id, .incarnation = incarnation }, .tie = tie, .turn = turn,
-	};
+	peer->power.asked = request.peer.incarnation;
+	member_act(m, MEMBER_ACTION_POWER_OFF)->power = request;
 }
 
 static void off_note(struct member *m, struct member_peer *peer, u64 incarnation)

@@ -12,7 +12,7 @@ static struct core_member gone_of(const struct member_excluded *excluded)
 
 static bool has_restarted(const struct member_peer *peer, u64 incarnation)
 {
-	return peer->heard && peer->incarnation != incarnation;
+	return peer->heard && peer->incarnation != incarnation && !peer->installed_epoch;
 }
 
 bool member_fence_wanted(const struct member *m, const struct core_member *gone)
@@ -29,6 +29,14 @@ bool member_fence_bars(const struct member *m, const struct member_peer *peer)
 		if (m->excluded[i].id == peer->id && m->excluded[i].fenced_ns)
 			return true;
 	return peer->power.asked;
+}
+
+bool member_fence_missed(const struct member *m)
+{
+	for (u16 i = 0; i < m->excluded_count; i++)
+		if (m->excluded[i].formed && m->excluded[i].fenced_ns)
+			return true;
+	return false;
 }
 
 void member_fence_waive(struct member *m, u16 id)
@@ -50,7 +58,11 @@ static void coordinator_act(struct member *m, struct member_excluded *excluded)
 		excluded->fenced_ns = m->now_ns;
 	else if (member_may_update(m) &&
 		 (peer->power.failed != gone.incarnation || m->now_ns >= peer->power.retry_ns))
-		member_power_ask(m, peer, gone.incarnation, false, MEMBER_TURN_NOW);
+		member_power_ask(m, peer, (struct member_request){
+			gone, .formed = excluded->formed,
+			.turn = gone.incarnation == MEMBER_INCARNATION_ABSENT ? MEMBER_TURN_NEVER :
+										MEMBER_TURN_NOW,
+		});
 }
 
 /* Return: the fencing of this node has just ended. */

@@ -25,8 +25,7 @@ struct member_power {
 /* member_device.c: the requests */
 void member_device_take(struct member *m, const struct member_device *device);
 u32 member_device_slowest_ms(const struct member *m);
-void member_power_ask(struct member *m, struct member_peer *peer, u64 incarnation, bool tie,
-		      enum member_turn turn);
+void member_power_ask(struct member *m, struct member_peer *peer, struct member_request request);
 void member_power_answered(struct member *m, u16 id, enum member_power_result result);
 /* When @gone has no effect any more, because it is off or has sent last words; or MEMBER_NEVER. */
 u64 member_power_safe_ns(const struct member *m, const struct core_member *gone);

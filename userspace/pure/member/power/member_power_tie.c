@@ -122,7 +122,9 @@ void member_power_checked(struct member *m, int result)
 	if (peer->heard)
 		member_power_answered(m, peer->id, MEMBER_POWER_VOUCHED);
 	else
-		member_power_ask(m, peer, m->power.lost, true, turn_of(m, peer));
+		member_power_ask(m, peer, (struct member_request){
+			*partner_of(m, &m->installed), .tie = true, .turn = turn_of(m, peer),
+		});
 }
 
 /* The kernel refuses the promise if this node has stood still, and the partner may have gone on. */

@@ -5,7 +5,10 @@
 
 #include <member/member.h>
 
-/* An excluded incarnation. @told: NODE_SAFE was given for it. */
+/*
+ * An excluded incarnation. @told: NODE_SAFE was given for it.
+ * @formed: it came with this node's first view, so the records may lack what it had.
+ */
 struct member_excluded {
 	u64 incarnation;
 	u64 safe_at_ns;
@@ -14,6 +17,7 @@ struct member_excluded {
 	u16 id;
 	bool clean;
 	bool told;
+	bool formed;
 };
 
 enum member_accept_stage {

@@ -179,6 +179,7 @@ void member_waits_install(struct member *m, const struct core_view *former,
 		excluded->safe_at_ns = at_ns + wait->remaining_ns;
 		excluded->full_at_ns = at_ns + wait->full_ns;
 		excluded->clean = wait->clean;
+		excluded->formed = !former->count;
 		excluded->fenced_ns = wait->fencing ? MEMBER_NEVER : 0;
 	}
 	member_waits_tighten(m, commit, at_ns);

@@ -84,6 +84,7 @@ struct pkg {
 	bool needs_agreement;		/* see pkg_ready_expect() */
 	u64 told;			/* see pkg_told() */
 	u64 first_start_ns;		/* of packages without a record */
+	bool missed;			/* they wait until a node is off */
 	u64 safe_incarnation[CORE_NODE_ID_MAX + 1];
 	u64 fenced_incarnation[CORE_NODE_ID_MAX + 1];	/* see pkg_await_fencing() */
 	u64 full_ns[CORE_NODE_ID_MAX + 1];	/* the end of the full wait for it */

@@ -473,6 +473,8 @@ static void introduce(struct pkg *pkg, const struct pkg_settings *settings, u16 
  */
 static void introduce_all(struct pkg *pkg)
 {
+	if (pkg->missed)
+		return;
 	if (pkg->now_ns < pkg->first_start_ns) {
 		pkg_wake(pkg, pkg->first_start_ns);
 		return;

@@ -216,6 +216,7 @@ void cmcld_hold_view(struct cmcld *cmcld, const struct core_view *view,
 	struct hold_event event = { .type = HOLD_VIEW, .view = view };
 	u16 i;
 
+	event.missed = member_fence_missed(cmcld_member_library(cmcld));
 	event.no_waits = !cmcld_member_any_waiting(cmcld, base_clock_ns());
 	give(cmcld, &event);
 	for (i = 0; i < left_count; i++) {
@@ -234,6 +235,7 @@ void cmcld_hold_safe(struct cmcld *cmcld, const struct core_member *peer)
 {
 	struct hold_event event = { .type = HOLD_SAFE };
 
+	event.missed = member_fence_missed(cmcld_member_library(cmcld));
 	event.safe.node = peer->id;
 	event.safe.incarnation = peer->incarnation;
 	event.safe.rest_ns = cmcld_member_rest_ns(cmcld, peer);

@@ -206,7 +206,8 @@ void cmcld_nodes_installed(struct cmcld *cmcld, const struct core_view *view,
 	cmcld_event("view-origin", "cluster=%016" PRIx64 " empty=%d timeout_ns=%" PRIu64,
 		    cmcld->conf->cluster.id, !view->state, cmcld->conf->cluster.member_timeout_ns);
 	for (i = 0; i < left_count; i++)
-		log_left(cmcld, view, &left[i]);
+		if (left[i].incarnation != MEMBER_INCARNATION_ABSENT)
+			log_left(cmcld, view, &left[i]);
 	cmcld->nodes->by_power = core_view_by_power(view);
 	for (i = 0; i < view->count; i++) {
 		struct node *node = node_of(cmcld, view->member[i].id);

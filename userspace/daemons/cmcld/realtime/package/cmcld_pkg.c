@@ -426,6 +426,7 @@ void cmcld_pkg_view(struct cmcld *cmcld, const struct core_view *view,
 	u16 i;
 
 	event.view = view;
+	event.missed = member_fence_missed(cmcld_member_library(cmcld));
 	event.no_waits = !cmcld_member_any_waiting(cmcld, base_clock_ns());
 	cmcld_storage_waits_set(cmcld, cmcld->packages->pkg);
 	give(cmcld, &event);
@@ -446,6 +447,7 @@ void cmcld_pkg_safe(struct cmcld *cmcld, const struct core_member *peer)
 {
 	struct pkg_event event = { .type = PKG_SAFE };
 
+	event.missed = member_fence_missed(cmcld_member_library(cmcld));
 	event.safe.node = peer->id;
 	event.safe.incarnation = peer->incarnation;
 	event.safe.rest_ns = cmcld_member_rest_ns(cmcld, peer);
