@@ -11,13 +11,11 @@
  * @lost: the partner's incarnation that is silent; 0: it is heard
  * @due_ns: when its grace ends
  * @turn_ns: when the member that goes second may switch it off; MEMBER_NEVER before an "on"
- * @checks: the kernel is being asked whether this node has stood still
- * @check_ns: it is not asked again before
+ * @check_ns: when the kernel may next be asked whether this node has stood still
  * @poll_ns: when the coordinator is next asked for the end of a fencing
  */
 struct member_power {
 	u64 lost, due_ns, turn_ns;
-	bool checks;
 	u64 check_ns;
 	u64 poll_ns;
 };

@@ -110,13 +110,12 @@ u64 member_power_tie_deadline(const struct member *m)
 	return member_later(at_ns, m->power.check_ns);
 }
 
+/* Any promise that the kernel takes will do, if nothing but the check is outstanding. */
 void member_power_checked(struct member *m, int result)
 {
 	struct member_peer *peer = partner_peer(m);
-	bool checks = m->power.checks;
 
-	m->power.checks = false;
-	if (!checks || result || member_power_tie_deadline(m) == MEMBER_NEVER)
+	if (result || member_power_tie_deadline(m) > m->power.check_ns)
 		return;
 	/* What is heard is the partner's next incarnation. */
 	if (peer->heard)
@@ -132,7 +131,6 @@ static void kernel_check(struct member *m)
 {
 	struct member_action *action = member_act(m, MEMBER_ACTION_KERNEL_PROMISE);
 
-	m->power.checks = true;
 	m->power.check_ns = m->now_ns + m->config.interval_ns;
 	m->promise_calls++;
 	action->promise.epoch = m->installed.epoch + 1;
