@@ -16,6 +16,7 @@ BMC, STRIP = KINDS = ("bmc", "strip")
 PASSWORD = "powerful sesame"
 STATUS_OFF = 2
 SHUTDOWN_S = 30
+STOP_S = 3              # what a sound device needs on a busy host
 SPARE = ".spare"        # ends the name of a further outlet, which feeds nothing
 LATE = "switched off late"
 # An agent may be as careless as this.
@@ -63,6 +64,12 @@ class Devices:
             if how != "mend":
                 self._faults[name, kind] = how, seconds
             self._mended.notify_all()
+
+    def stop_ms(self, name):
+        """What a drill would measure at most."""
+        slow = [seconds for (one, _), (how, seconds) in self._faults.items()
+                if (one, how) == (name, "slow")]
+        return int((STOP_S * self.world.slow + max(slow, default=0)) * 1000)
 
     def _accept(self):
         while True:

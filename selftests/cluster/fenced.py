@@ -75,6 +75,7 @@ class Fenced:
             self.fencing[index] = self.rng.choice(edits.FENCING[index])
         yield self._cluster()
         yield from self._apply([], self.files.copy(), "-C cluster.ascii")
+        yield from ["drilled"] * self._chance(0.7)
         if self._chance(0.5):
             yield from self._lose_one()
 

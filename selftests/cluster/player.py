@@ -6,7 +6,7 @@ import shutil
 import signal
 import time
 
-from lab import container, extra, testbed, waiting
+from lab import container, extra, proof, testbed, waiting
 from lab.manual_package import made_manual
 
 import advice
@@ -314,6 +314,9 @@ class Player:
         for text in ("cmapplyconf -f -C cluster.ascii", "cmruncl"):
             if self.aside("node1", text, QUIET_S).code != 0:
                 raise Finding("expectation", f"{text} fails on new machines")
+        if {"fence", "strip"} & {word.partition("=")[0] for word in words}:
+            if "undrilled" not in words:
+                self.step_drilled()
 
     def step_manual(self):
         self.manual = True
@@ -340,16 +343,31 @@ class Player:
     def step_secrets(self):
         leaks.search(self.world)
 
-    def step_armed(self):
-        """Waits until two members can break their tie by power."""
-        def is_armed(status):
-            partners = [node for node in status["nodes"]
-                        if node["name"] != status["self"] and node["status"] == "up"]
-            return status["cluster"].get("fencing", {}).get("arbiter") and all(
-                any(device.get("stop_ns") for device in node.get("fence_devices", ()))
-                for node in partners)
+    def step_drilled(self):
+        """Gives each device the proof that a drill would give it, if it is sound or slow."""
+        answers = (self.world.ask(name, proof.QUESTION) for name in self.world.members())
+        if answer := next(filter(None, answers), None):
+            for name in self.world.on():
+                self.world.ask(name, proof.command(answer, self.world.devices.stop_ms))
 
-        self.until(lambda: list(map(is_armed, self.world.members().values())) != [True, True] and
+    def _knows_proofs(self, status):
+        """A cmcld of 0.6 learns of them with its next check, and assumes a time until then."""
+        nodes = {node["name"]: node for node in status["nodes"]}
+        own = nodes.pop(status["self"])
+        return own["version"].startswith("0.6") or all(
+            device.get("stop_ns") == self.world.devices.stop_ms(name) * 10 ** 6
+            for name, node in nodes.items() if node["status"] == "up"
+            for device in node.get("fence_devices", ()))
+
+    def step_armed(self):
+        """Gives the proofs, and waits until two members can break their tie by power."""
+        self.until(lambda: len(self.world.members()) != 2 and
+                   Finding("expectation", "the cluster does not have two members"))
+        self.step_drilled()
+        self.until(lambda: not all(map(self._knows_proofs, self.world.members().values())) and
+                   Finding("expectation", "a member does not use the proof"))
+        self.until(lambda: [status["cluster"].get("fencing", {}).get("arbiter")
+                            for status in self.world.members().values()] != [True, True] and
                    Finding("expectation", "power does not break the tie"))
 
     def step_switched(self, name, *acts):

@@ -149,6 +149,16 @@ def fence_impossible(cluster):
 
 
 @case(YES)
+def fence_unproved(cluster):
+    with_fence_device(cluster, "takeover", "up")
+
+
+@case(DOUBT)
+def fence_unproved_needed(cluster):
+    with_fence_device(cluster, "required", "up")
+
+
+@case(YES)
 def node_missing(cluster):
     leave(cluster, "unknown", "n3")
 

@@ -189,10 +189,12 @@ static void fence_print(const char *path)
 
 	for (u16 i = 0; i < conf->cluster.node_count; i++) {
 		const struct conf_node *node = &conf->cluster.node[i];
+		struct conf_fence_params params;
 
+		conf_fence_params_get(conf, &node->fence[0], &params);
 		printf("%s stops in %u ms\n", node->name,
 		       fence_measured_load(STATE "/fence",
-					   fence_measured_digest(conf, &node->fence[0])));
+					   fence_measured_digest(conf, &node->fence[0]), &params));
 	}
 }
 

@@ -150,6 +150,7 @@ class Mirrored(Fenced):
         self.cluster.packages = {"files.pkg": PACKAGE_FILE}
         self.cluster.configure(self.lab.note)
         self.start()
+        self.prove()
         self.writer.start()
         self._served()
         self._wait_whole()

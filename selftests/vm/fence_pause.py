@@ -98,9 +98,7 @@ class Paused(Fenced):
 
     def add_devices(self):
         self._apply(bmc.add_devices(self.cluster.text, self.bmcs.values()))
-        self.wait_status("the other node's device is up", lambda status: any(
-            device["status"] == "up"
-            for node in status["nodes"] for device in node.get("fence_devices", ())))
+        self.prove()
 
     def fenced(self):
         paused, since_ms = self.owner, self.lab.now_ms()

@@ -2,7 +2,7 @@
 """Two nodes with a BMC each and Debian's fence_ipmilan: what the plays fence-* share."""
 import contextlib
 
-from lab import bmc, cluster, errors, extra, testbed
+from lab import bmc, cluster, errors, extra, proof, testbed
 from pair import check
 
 CONFIG = testbed.Config(cpus=1, kdump=False)
@@ -17,6 +17,8 @@ FENCE_TIMEOUT 90s
 PATIENCE_S = 240
 # Each command takes the emulated processor from what is waited for.
 POLL_S = 4
+# What a drill would measure under emulation.
+STOP_MS = 8000
 
 
 class Fenced:
@@ -53,6 +55,15 @@ class Fenced:
             node.run("sync")
         with contextlib.suppress(errors.CommandFailed):     # too slow an answer on a busy host
             self.cluster.start()
+
+    def prove(self):
+        """Takes the place of the drills."""
+        command = proof.command(self.first.run(proof.QUESTION, PATIENCE_S).out, lambda _: STOP_MS)
+        for node in self.lab.nodes:
+            node.run(f"{command} && sync")
+        self.wait_status("the other node's device is proved", lambda status: any(
+            device["status"] == "up" and device["measured"]
+            for node in status["nodes"] for device in node.get("fence_devices", ())))
 
     def rejoin(self, node):
         """Waits for the boot of a node that has power, and lets it join."""

@@ -6,7 +6,7 @@ The lab's third machine is idle.  A machine that is found off stays off under bo
 import functools
 import re
 
-from lab import bmc, cluster, testbed
+from lab import bmc, cluster, proof, testbed
 from lab.node import Node
 
 from . import pacemaker
@@ -18,6 +18,8 @@ TOCSIN, PACEMAKER = "tocsin-agents", "pacemaker-agents"     # the software
 PACEMAKER_PACKAGES = ("corosync", "pacemaker", "pacemaker-cli-utils", "dbus", *bmc.PACKAGES)
 PACEMAKER_SETUP = "systemctl disable corosync pacemaker"
 DRILL_S = 600
+# In place of the time that a drill would measure.
+STOP_MS = 3000
 
 
 @functools.cache
@@ -38,7 +40,13 @@ class FencedTocsin(Pair):
 
     def form(self, lab: testbed.Lab) -> None:
         Tocsin.form(self, lab)
+        self._prove()
         self._wait_tie(lab)
+
+    def _prove(self) -> None:
+        command = proof.command(self.heir.run(proof.QUESTION).out, lambda _: STOP_MS)
+        for node in self.heir, self.victim:
+            node.run(f"{command} && sync")
 
     def _wait_tie(self, lab: testbed.Lab) -> None:
         ours = cluster.Cluster(lab, "", {})
@@ -72,6 +80,7 @@ class DrilledTocsin(FencedTocsin):
         ours = self._cluster(lab)
         ours.configure()
         ours.start()
+        self._prove()
         self._wait_tie(lab)
         lab.note(self.victim.run(f"cmdrill -f --fence {self.heir}", DRILL_S).out)
         # The bonds would not have outlasted the drill's boots.

@@ -22,8 +22,6 @@ static const struct {
 	{ "fault", "disabled", "why", "disabled by cmmodnet" },
 	{ "fault", "no_address", "why", "its address is missing" },
 	{ "fault", "no_route", "why", "no route to its subnet" },
-	{ "fault", "disproved", "why",
-	  "it has failed cmdrill --fence; correct it, and repeat that drill" },
 	{ "fault", "unreadable", "error",
 	  "the configuration that arrived on n2: a record in it is damaged or unknown" },
 	{ "fault", "unreadable", "error", "the configuration that arrived on n2: its content does "

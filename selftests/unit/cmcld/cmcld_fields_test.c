@@ -108,7 +108,7 @@ static void nodes_fill(struct cmcld_snapshot *snapshot)
 	snapshot->node[1].standby = true;
 	snapshot->node[1].fenced = (struct cmcld_fenced){
 		CMCLD_FENCING_LEFT_OFF, "why",
-		{ { CMCLD_DEVICE_WRONG, .disproved = true, .stop_ns = 1, .why = "why" } },
+		{ { CMCLD_DEVICE_WRONG, .stop_ns = 1, .why = "why" } },
 	};
 	snapshot->node[1].too_old = snapshot->wait.needs_upgrade = true;
 	snapshot->node[1].conflict = (struct member_conflict){ MEMBER_CONFLICT_ERA, .with = 1 };

@@ -142,7 +142,8 @@ static void power_expect(int nodes, bool arbiter, const char *device, const char
 
 static void checklist_knows_fence_devices(void **state)
 {
-	static const char up[] = "{'agent':'fence_x','status':'up'}";
+	static const char up[] = "{'agent':'fence_x','status':'up','measured':true}";
+	static const char unproved[] = "{'agent':'fence_x','status':'up'}";
 	static const char down[] = "{'agent':'fence_x','status':'down','why':'no route'}";
 
 	checklist_expect("{}", "n/a      fence devices");
@@ -152,8 +153,9 @@ static void checklist_knows_fence_devices(void **state)
 	power_expect(3, false, up, "ok       tie-breaker");
 	power_expect(3, false, down, "todo     tie-breaker");
 	power_expect(4, false, up, "only the tie of two members");
-	power_expect(2, true, up, "todo     fence devices");
-	power_expect(2, true, up, "on n1, run cmdrill --fence n2\n");
+	power_expect(3, false, unproved, "todo     tie-breaker");
+	power_expect(3, false, unproved, "todo     fence devices");
+	power_expect(2, true, unproved, "on n1, run cmdrill --fence n2\n");
 	power_expect(2, true, "{'status':'up','measured':true}", "ok       fence devices");
 	power_expect(3, false, up, "ok       fence devices");
 	power_expect(3, false, down, "fence_x of n1 fails on n3: no route\n");

@@ -216,17 +216,37 @@ static void a_missing_socket_is_a_failure_with_a_remedy(void **state)
 	assert_non_null(strstr(call.answer.text, "systemctl restart tocsin-fence.socket"));
 }
 
-static void a_measurement_lasts_until_the_device_changes(void **state)
+static void a_proof_lasts_until_more_than_a_password_changes(void **state)
 {
+	struct conf_fence_params params;
+
 	agent_set("true", "FENCE_PARAM plug=1\n");
 	assert_int_equal(ask(FENCE_STATUS, PATIENCE_NS).stop_ms, 0);
+	conf_fence_params_get(run->conf, device, &params);
 	assert_int_equal(fence_measured_save(directory, fence_measured_digest(run->conf, device),
-					     740), 0);
+					     &params, 740), 0);
+	assert_int_equal(ask(FENCE_STATUS, PATIENCE_NS).stop_ms, 740);
+	agent_set("exit 2", "FENCE_PARAM plug=1\nFENCE_PARAM snmp_priv_passwd=new\n");
 	assert_int_equal(ask(FENCE_STATUS, PATIENCE_NS).stop_ms, 740);
 	run->conf->cluster.node[0].id++;
 	assert_int_equal(ask(FENCE_STATUS, PATIENCE_NS).stop_ms, 0);
 	agent_set("true", "FENCE_PARAM plug=2\n");
 	assert_int_equal(ask(FENCE_STATUS, PATIENCE_NS).stop_ms, 0);
+	agent_set("true", "FENCE_PARAM plug=1\nFENCE_PARAM plug=2\n");
+	assert_int_equal(ask(FENCE_STATUS, PATIENCE_NS).stop_ms, 0);
+}
+
+static void a_proof_of_0_6_counts_and_outlasts_a_new_password(void **state)
+{
+	char name[32];
+
+	agent_set("true", "FENCE_PARAM plug=6\nFENCE_PARAM secret_key=old\n");
+	base_str_print(name, sizeof(name), "%016llx",
+		       (unsigned long long)fence_measured_digest(run->conf, device));
+	assert_int_equal(base_file_write(path_of(name), "49\n", 3, 0600), 0);
+	assert_int_equal(ask(FENCE_STATUS, PATIENCE_NS).stop_ms, 49);
+	agent_set("true", "FENCE_PARAM plug=6\nFENCE_PARAM secret_key=new\n");
+	assert_int_equal(ask(FENCE_STATUS, PATIENCE_NS).stop_ms, 49);
 }
 
 static int group_setup(void **state)
@@ -280,7 +300,8 @@ int main(void)
 		cmocka_unit_test(an_agent_is_killed_at_the_deadline_and_not_started_after_it),
 		cmocka_unit_test(an_agent_is_killed_when_its_order_is_withdrawn),
 		cmocka_unit_test(a_missing_socket_is_a_failure_with_a_remedy),
-		cmocka_unit_test(a_measurement_lasts_until_the_device_changes),
+		cmocka_unit_test(a_proof_lasts_until_more_than_a_password_changes),
+		cmocka_unit_test(a_proof_of_0_6_counts_and_outlasts_a_new_password),
 	};
 
 	return cmocka_run_group_tests(tests, group_setup, group_teardown);

@@ -26,7 +26,7 @@ static bool has_working_device(const json_t *peer)
 	size_t i;
 
 	json_array_foreach(json_object_get(peer, "fence_devices"), i, device)
-		if (base_json_is(device, "status", "up"))
+		if (base_json_is(device, "status", "up") && base_json_flag(device, "measured"))
 			return true;
 	return false;
 }
@@ -75,9 +75,8 @@ enum mark checklist_power_tie(const struct subject *node)
 
 /* ---- the devices ---- */
 
-/* @device: one of @node, in the @status of the member @observer */
-static enum mark device_mark(const struct subject *node, const char *observer, const json_t *status,
-			     const json_t *device)
+/* @device: one of @node, as the member @observer sees it */
+static enum mark device_mark(const struct subject *node, const char *observer, const json_t *device)
 {
 	const char *agent = base_json_text(device, "agent");
 
@@ -88,8 +87,8 @@ static enum mark device_mark(const struct subject *node, const char *observer, c
 	}
 	if (!base_json_is(device, "status", "up"))
 		return UNKNOWN;
-	if (base_json_flag(fencing_of(status), "arbiter") && !base_json_flag(device, "measured")) {
-		checklist_note(node, "%s of %s breaks the tie, and is not measured: on %s, run "
+	if (!base_json_flag(device, "measured")) {
+		checklist_note(node, "%s of %s is not used before its drill: on %s, run "
 			       "cmdrill --fence %s", agent, node->name, observer, node->name);
 		return MISSING;
 	}
@@ -113,8 +112,7 @@ enum mark checklist_fence_devices(const struct subject *node)
 		    !base_json_is(node_of(status, observer), "status", "up"))
 			continue;
 		for (u8 i = 0; i < count; i++) {
-			enum mark mark = device_mark(node, observer, status,
-						     json_array_get(seen, i));
+			enum mark mark = device_mark(node, observer, json_array_get(seen, i));
 
 			worst = mark > worst ? mark : worst;
 		}

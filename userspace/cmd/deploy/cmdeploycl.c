@@ -5,6 +5,7 @@
 #include "cmd_conf_load.h"
 #include "cmd_conf_save.h"
 #include "cmd_deploy.h"
+#include "cmd_deploy_drill.h"
 #include "cmd_host_fence.h"
 #include "cmd_setup.h"
 #include "cmd_ssh.h"
@@ -44,7 +45,8 @@ static const struct cmd_help help = {
 	"quorum server is set up. Last it runs cmquerycl, cmcheckconf, cmapplyconf and\n"
 	"cmruncl. After a failure it can be run again.\n\n"
 	"Then cmom setup opens the web page on TCP port 5303, and prints its addresses and a\n"
-	"first token. If only that fails, the cluster runs and the exit status is 0.\n\n"
+	"first token. If only that fails, the cluster runs and the exit status is 0.\n"
+	"On a terminal it finally offers to run cmdrill --fence for each fence device.\n\n"
 	"--replace prepares a freshly installed machine that has the name and the addresses of\n"
 	"a dead node in the same way, and runs cmrunnode. Run it on another node.\n\n"
 	"--restore prepares the hosts that a saved configuration names, and gives them its\n"
@@ -376,14 +378,6 @@ static void page_open(const struct deploy *deploy, const char *node)
 			  "run cmom setup%s", given);
 }
 
-static bool has_fence_device(const struct deploy *deploy)
-{
-	for (unsigned int i = 0; i < deploy->hosts.count; i++)
-		if (deploy->hosts.node[i].fence->agent)
-			return true;
-	return false;
-}
-
 static int deploy_cluster(struct deploy *deploy)
 {
 	static const char *const check[] = { "cmcheckconf", "-C", CLUSTER_FILE, NULL };
@@ -412,14 +406,12 @@ static int deploy_cluster(struct deploy *deploy)
 				 "and run cmruncl");
 	if (!deploy->no_page)
 		page_open(deploy, NULL);
-	if (!deploy->saved && has_fence_device(deploy))
-		puts("prove each fence device: run cmdrill --fence NODE on another node");
 	if (deploy->saved)
 		printf("cluster %s is restored. It does not know whether the original runs its "
 		       "packages; when that is off for good, run cmruncl\n", deploy->hosts.cluster);
 	else
 		printf("cluster %s is running; cmviewcl shows it\n", deploy->hosts.cluster);
-	return CMD_OK;
+	return deploy->saved ? CMD_OK : deploy_drills_offer(&deploy->hosts, run);
 }
 
 /* ---- replacing a node ---- */

@@ -189,15 +189,6 @@ static void step_take(struct drill_fence *fence, json_t *step)
 		drill_set(step, "result", "passed");
 }
 
-static void repetition_note(struct drill *drill)
-{
-	if (drill->remote.conf->cluster.node_count == 2)
-		add(drill->remarks, "Only %s keeps the measured time. For the other direction, run "
-		    "cmdrill --fence %s on %s.", cluster_self(), cluster_self(), drill->name);
-	else
-		add(drill->remarks, "Only %s keeps the measured time.", cluster_self());
-}
-
 int drill_fence_run(struct drill_fence *fence)
 {
 	json_auto_t *unrestored = json_array();
@@ -224,8 +215,6 @@ int drill_fence_run(struct drill_fence *fence)
 	else if (!view_is(drill->step, "result", "passed"))
 		add(unrestored, "%s or its packages. After the repair, run cmrunnode --bring-back "
 		    "%s", name, name);
-	if (!stop)
-		repetition_note(drill);
 	drill_fence_report(drill, stop ? view_text(stop, "result") : "passed", unrestored);
 	return fflush(stdout) || stop ? CMD_FAILED : CMD_OK;
 }

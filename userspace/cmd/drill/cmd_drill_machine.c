@@ -89,16 +89,16 @@ unsigned int drill_devices_saying(struct drill_fence *fence, const struct conf_n
 }
 
 void drill_device_verdict(struct drill_fence *fence, const struct conf_node *node, u8 device,
-			  bool passed)
+			  u64 stop_ms)
 {
 	const struct conf_cluster *cluster = &fence->drill->remote.conf->cluster;
 	const char *agent = drill_device_name(fence, node, device);
 	struct drill *drill = fence->drill;
 
-	if (!passed)
+	if (!stop_ms)
 		json_array_append_new(drill->remarks, utf8_sprintf(
-			"The cluster does not use %s of %s until it passes a drill, or its "
-			"parameters change.", agent, node->name));
+			"The cluster does not use %s of %s until it passes a drill.", agent,
+			node->name));
 	for (u16 i = 0; i < cluster->node_count; i++) {
 		const char *user = cluster->node[i].name;
 		json_auto_t *answer = NULL;
@@ -106,8 +106,9 @@ void drill_device_verdict(struct drill_fence *fence, const struct conf_node *nod
 		if (&cluster->node[i] == node)
 			continue;
 		answer = drill_call(drill, user, "fence", utf8_pack(
-			"{s:s,s:s,s:i}", "node", node->name,
-			"action", passed ? "proved" : "disproved", "device", device));
+			"{s:s,s:s,s:i,s:I}", "node", node->name,
+			"action", stop_ms ? "measured" : "disproved", "device", device,
+			"stop_ms", (json_int_t)stop_ms));
 		if (!answer)
 			json_array_append_new(drill->remarks, utf8_sprintf(
 				"%s has not saved the result for %s of %s: %s", user, agent,

@@ -40,11 +40,11 @@ unsigned int drill_devices_saying(struct drill_fence *fence, const struct conf_n
 				  const char *state);
 
 /*
- * Tells all other nodes, which use the device of @node, whether it has passed. A node that cannot
- * save that is named in the report.
+ * Tells all other nodes, which use the device of @node, how long it took to stop the machine;
+ * 0: it has failed. A node that cannot save that is named in the report.
  */
 void drill_device_verdict(struct drill_fence *fence, const struct conf_node *node, u8 device,
-			  bool passed);
+			  u64 stop_ms);
 
 /* Return: the exit status of the shell command on the machine, or as remote_run(). */
 int drill_machine_shell(struct drill_fence *fence, const char *line);

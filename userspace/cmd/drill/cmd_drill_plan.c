@@ -67,18 +67,16 @@ static bool hinders(const struct drill *drill, const json_t *problem)
 	       view_is(problem, "id", "package_partly_down");
 }
 
-/*
- * A device that has failed a drill is used again when it passes one, so that drill must be able to
- * begin. It has no package, halts its node in order, and needs no tie-breaker.
- */
-static bool awaits_this_drill(const struct drill *drill, const json_t *all, const json_t *problem)
+/* A drill of fence devices asks them itself, halts its node in order, and needs no tie-breaker. */
+static bool awaits_this_drill(const struct drill *drill, const json_t *problem)
 {
-	const json_t *one;
-	size_t at;
+	static const char *const ids[] = {
+		"fence_device_down", "fence_impossible", "fence_unproved", "fence_unproved_needed",
+		"no_tie_breaker",
+	};
 
-	json_array_foreach(all, at, one)
-		if (!drill->package && base_sentence_is(one, "fault", "disproved") &&
-		    (one == problem || view_is(problem, "id", "no_tie_breaker")))
+	for (size_t i = 0; !drill->package && i < sizeof(ids) / sizeof(ids[0]); i++)
+		if (view_is(problem, "id", ids[i]))
 			return true;
 	return false;
 }
@@ -91,7 +89,7 @@ static json_t *hindrances(struct drill *drill, bool *passing)
 	size_t at;
 
 	json_array_foreach(all, at, problem) {
-		if (!hinders(drill, problem) || awaits_this_drill(drill, all, problem))
+		if (!hinders(drill, problem) || awaits_this_drill(drill, problem))
 			continue;
 		json_array_append(found, problem);
 		*passing &= problem_has(problem, PROBLEM_SLOW) ||

@@ -132,10 +132,10 @@ void drill_power_identify(struct drill_fence *fence)
 	if (!other)
 		return;
 	/* The node is up again, so it learns that, too. */
-	drill_device_verdict(fence, other, device, false);
+	drill_device_verdict(fence, other, device, 0);
 	for (u8 i = 0; i < fence->node->fence_count; i++)
 		if (!(off >> i & 1))
-			drill_device_verdict(fence, fence->node, i, false);
+			drill_device_verdict(fence, fence->node, i, 0);
 }
 
 /* ---- how does a device stop the machine? ---- */
@@ -232,8 +232,10 @@ static void measurement_save(struct drill_fence *fence, u8 device, const struct 
 		"confirmed_us", (json_int_t)confirmed_ms * 1000));
 	drill_set(drill->step, "note", "stopped after %.2f s, confirmed after %.2f s",
 		  (double)stop_ms / 1000, (double)confirmed_ms / 1000);
-	if (reply)
+	if (reply) {
+		drill_device_verdict(fence, fence->node, device, stop_ms);
 		return;
+	}
 	drill_fail(drill, "disturbed", cluster_self(), "%s", drill->error);
 	drill_fence_remedy(fence, "Check the disk of %s, and repeat the drill.", cluster_self());
 }
@@ -294,9 +296,8 @@ void drill_power_cut(struct drill_fence *fence, u8 device)
 	pthread_join(thread, NULL);
 	if (drill_machine_wake(fence, fence->node, device))
 		stop_judge(fence, device, &pulse, boot);
-	/* After other faults the device's "off" is still true, or is not given. */
-	if (!json_object_get(step, "result"))
-		drill_device_verdict(fence, fence->node, device, true);
-	else if (view_is(step, "fault", "wrong_machine") || view_is(step, "fault", "early"))
-		drill_device_verdict(fence, fence->node, device, false);
+	/* The other faults say nothing about what "off" does, so an earlier proof remains. */
+	if (view_is(step, "fault", "wrong_machine") || view_is(step, "fault", "early") ||
+	    view_is(step, "fault", "orderly"))
+		drill_device_verdict(fence, fence->node, device, 0);
 }

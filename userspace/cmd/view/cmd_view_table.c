@@ -63,11 +63,11 @@ static void print_fence_devices(FILE *out, const json_t *status, const json_t *n
 			own ? "(checked by the other nodes)" : view_text(device, "status"));
 		if (json_object_get(device, "why"))
 			fprintf(out, "      Why: %s\n", view_text(device, "why"));
-		else if (base_json_int(device, "stop_ns"))
-			fprintf(out, "      Time to stop the node: %.1f s (%s)\n",
-				(double)base_json_int(device, "stop_ns") / 1e9,
-				base_json_flag(device, "measured") ? "measured by cmdrill" :
-				"assumed; cmdrill --fence measures it");
+		else if (base_json_flag(device, "measured"))
+			fprintf(out, "      Time to stop the node: %.1f s (measured by cmdrill)\n",
+				(double)base_json_int(device, "stop_ns") / 1e9);
+		else if (view_is(device, "status", "up"))
+			fprintf(out, "      Not used: it has not passed cmdrill --fence\n");
 	}
 }
 

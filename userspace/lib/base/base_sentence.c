@@ -27,9 +27,6 @@ static const struct sentence {
 	{ "fault", "disabled", "why", "disabled by cmmodnet", "" },
 	{ "fault", "no_address", "why", "its address is missing", "" },
 	{ "fault", "no_route", "why", "no route to its subnet", "" },
-	/* The problem of a fence device */
-	{ "fault", "disproved", "why",
-	  "it has failed cmdrill --fence; correct it, and repeat that drill", "" },
 	/* A node in the answer of cmclconfd to "check" */
 	{ "fault", "unreadable", "error", "*a record in it is damaged or unknown*", "" },
 	{ "fault", "unreadable", "error", "*its content does not pass the checks*", "" },

@@ -12,14 +12,14 @@
 
 #define FENCE_SOCKET_NAME	"fence.sock"
 #define FENCE_SOCKET		"/run/tocsin/" FENCE_SOCKET_NAME
-/* A file for each device that cmdrill has measured from this node, or has disproved. */
+/* A file for each device that has had its drill. */
 #define FENCE_MEASURED_DIR	"/var/lib/tocsin/fence"
 /* After an order's deadline, its answer is awaited for so much longer. */
 #define FENCE_ANSWER_NS		(2 * BASE_NS_PER_S)
 #define FENCE_TEXT_MAX		160
 /* In place of a measured time: cmdrill has seen that the device does not stop its node. */
 #define FENCE_DISPROVED		UINT32_MAX
-#define FENCE_DISPROVED_WHY	"it has failed cmdrill --fence; correct it, and repeat that drill"
+#define FENCE_UNPROVED_WHY	"it has not passed cmdrill --fence"
 
 enum fence_action {
 	FENCE_STATUS,
@@ -44,8 +44,8 @@ extern const char *const fence_state_names[FENCE_STATES];
 
 /**
  * struct fence_answer
- * @stop_ms: how long the device took to stop its machine in the last drill, or FENCE_DISPROVED;
- *	0: not measured
+ * @stop_ms: to a status request, how long the device took to stop its machine in the last drill,
+ *	or FENCE_DISPROVED; 0: it has had no drill
  * @text: why it has failed; one line without double quotes, which may quote the agent
  */
 struct fence_answer {
@@ -53,6 +53,11 @@ struct fence_answer {
 	u32 stop_ms;
 	char text[FENCE_TEXT_MAX];
 };
+
+static inline bool fence_is_proved(u32 stop_ms)
+{
+	return stop_ms && stop_ms != FENCE_DISPROVED;
+}
 
 /**
  * fence_ask - send an order; it neither waits nor allocates
@@ -80,13 +85,17 @@ void fence_call_all(const char *socket, const struct conf *conf, enum fence_acti
 
 /*
  * What a drill has found holds for these parameters below this node: swapped lines are others.
- * STORED: it is the name of a file, so a later release must keep it.
+ * STORED: the name of its file is this digest less that of the passwords, so a later release must
+ * keep both. Release 0.6 has used the whole digest.
  */
 u64 fence_measured_digest(const struct conf *conf, const struct conf_fence_device *device);
 /* Return: 0 or -errno. */
-int fence_measured_save(const char *directory, u64 digest, u32 stop_ms);
+int fence_measured_save(const char *directory, u64 digest, const struct conf_fence_params *params,
+			u32 stop_ms);
 /* Return: 0 if nothing is saved. */
-u32 fence_measured_load(const char *directory, u64 digest);
+u32 fence_measured_load(const char *directory, u64 digest, const struct conf_fence_params *params);
+/* Return: an inotify descriptor that becomes readable when something is saved, or -errno. */
+int fence_measured_watch(const char *directory);
 
 /* Serves the one order of the connection @fd. Return: the exit code of the process. */
 int fence_serve(int fd, const char *measured_directory);

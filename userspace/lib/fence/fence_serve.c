@@ -183,8 +183,9 @@ int fence_serve(int fd, const char *measured_directory)
 		return 0;
 	carry_out(&order, &answer);
 	/* The answer to "off" does not wait for a disk. */
-	if (answer.state == FENCE_IS_ON)
-		answer.stop_ms = fence_measured_load(measured_directory, order.digest);
+	if (order.action == FENCE_STATUS || order.action == FENCE_CHECK)
+		answer.stop_ms = fence_measured_load(measured_directory, order.digest,
+						     &order.params);
 	base_str_print(reply, sizeof(reply), "%s %u %s", fence_state_names[answer.state],
 		       answer.stop_ms, answer.text);
 	send(fd, reply, strlen(reply), MSG_NOSIGNAL);

@@ -39,9 +39,23 @@ const char *problem_left_off(const struct problem_search *search, const char *na
 						 "fencing_why"));
 }
 
+/* It answers, but has not passed its drill. */
+static bool is_unproved(const json_t *device)
+{
+	return base_json_is(device, "status", "up") && !base_json_flag(device, "measured");
+}
+
 static bool has_failed(const json_t *device)
 {
-	return base_json_is(device, "status", "down") || base_json_is(device, "status", "wrong");
+	return base_json_is(device, "status", "down") || base_json_is(device, "status", "wrong") ||
+	       is_unproved(device);
+}
+
+static const char *problem_id(const json_t *device, bool blocks)
+{
+	if (is_unproved(device))
+		return blocks ? "fence_unproved_needed" : "fence_unproved";
+	return blocks ? "fence_impossible" : "fence_device_down";
 }
 
 static bool all_failed(const json_t *devices)
@@ -80,11 +94,9 @@ static void find_device(const struct problem_search *search, const char *name, s
 		impossible = needed && all_failed(devices);
 	}
 	if (failed)
-		problem_add(search, impossible && !index ? "fence_impossible" : "fence_device_down",
-			    name, .part = base_json_text(failed, "agent"), .node = where,
-			    .why = base_json_text(failed, "why"),
-			    .fault = base_json_text_or(failed, "fault", NULL),
-			    .nodes = json_incref(nodes));
+		problem_add(search, problem_id(failed, impossible && !index), name,
+			    .part = base_json_text(failed, "agent"), .node = where,
+			    .why = base_json_text(failed, "why"), .nodes = json_incref(nodes));
 	json_decref(nodes);
 }
 

@@ -76,8 +76,6 @@ void problem_append(const struct problem_search *search, const struct problem_fo
 	json_object_set_new(out, "takeover", utf8_string(problem_takeovers[row->takeover].name));
 	if (*error)
 		json_object_set_new(out, "error", utf8_string(error));
-	if (found->fault)
-		json_object_set_new(out, "fault", utf8_string(found->fault));
 	if (found->nodes)
 		json_object_set_new(out, "nodes", found->nodes);
 	json_array_append_new(search->list, out);

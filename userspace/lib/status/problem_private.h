@@ -49,14 +49,13 @@ struct problem_search {
  * @text, @remedy, @command: replace those of the table
  * @nodes: taken over
  * @error: it is put before @why
- * @fault: the id of @why
  */
 struct problem_found {
 	const char *id;
 	const char *object, *part, *node, *why;
 	const char *text, *remedy, *command;
 	json_t *nodes;
-	const char *error, *fault;
+	const char *error;
 };
 
 void problem_append(const struct problem_search *search, const struct problem_found *found);

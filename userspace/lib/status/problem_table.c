@@ -129,6 +129,18 @@ const struct problem_row problem_table[] = {
 	  "fencing.rst.", "",
 	  "All fence devices of the node fail. A takeover needs one, because power breaks the tie "
 	  "or FENCE_POLICY is required." },
+	{ "fence_unproved", PROBLEM_WARNING, "node", TAKEOVER_WEAKENED,
+	  PROBLEM_REDUNDANCY | PROBLEM_LASTING,
+	  "{node} does not use fence device {part} of {object}, which has not passed its drill",
+	  "Run the drill on {node}. It reboots {object}.", "cmdrill --fence {object}",
+	  "The device is new, has changed, or has failed the drill. A takeover would use the "
+	  "node's other device, or rely on the lease." },
+	{ "fence_unproved_needed", PROBLEM_CRITICAL, "node", TAKEOVER_DOUBTFUL,
+	  PROBLEM_REDUNDANCY | PROBLEM_LASTING,
+	  "{node} could not take over from {object}, whose fence device has not passed its drill",
+	  "Run the drill on {node}. It reboots {object}.", "cmdrill --fence {object}",
+	  "The node has no device that is proved and works. A takeover needs one, because power "
+	  "breaks the tie or FENCE_POLICY is required." },
 	{ "node_cannot_wait", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
 	  "{object} would be reset without a quorum, in spite of ISOLATION_TIMEOUT",
 	  "Remove the obstacle, or the keyword; see isolation.rst.", "",

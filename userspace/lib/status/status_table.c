@@ -178,11 +178,9 @@ static const struct status_object fence_device = { "fence_device", FIELDS(
 	      "`up`, `down`, `wrong` (it says that a running node is off) or `unknown`. A node "
 	      "does not check its own devices."),
 	FIELD("why", STRING | OPTIONAL, "Why it is not up."),
-	FIELD("fault", STRING | OPTIONAL, "`disproved` if it has failed `cmdrill --fence`."),
 	FIELD("stop_ns", INTEGER | OPTIONAL,
-	      "The time from a request until the machine stands still. Only a trusted device has "
-	      "it."),
-	FIELD("measured", BOOLEAN, "cmdrill has measured that time; otherwise it is assumed.")
+	      "The time from a request until the machine stands still, as its drill has measured."),
+	FIELD("measured", BOOLEAN, "It has passed `cmdrill --fence`; otherwise it is not used.")
 ) };
 
 const struct status_object status_node = { "node", FIELDS(
@@ -503,7 +501,6 @@ const struct status_object status_problem = { "problem", FIELDS(
 	FIELD("why", STRING, "The end of that sentence, which gives the cause; may be empty."),
 	FIELD("error", STRING | OPTIONAL,
 	      "The beginning of why, if that is the error of a package, with its nodes."),
-	FIELD("fault", STRING | OPTIONAL, "Of a fence device, as in its status."),
 	FIELD("remedy", STRING, "What to do; may be empty."),
 	FIELD("command", STRING, "A command for that; may be empty."),
 	FIELD("takeover", STRING, "Whether another node could take over; see problems.rst.")

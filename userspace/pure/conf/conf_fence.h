@@ -28,6 +28,8 @@ bool conf_has_fence_device(const struct conf *conf);
 const char *conf_fence_name(const struct conf *conf, const struct conf_fence_device *device);
 /* It changes with the agent and with each parameter, but not with the order of their names. */
 u64 conf_fence_digest(const struct conf *conf, const struct conf_fence_device *device);
+/* The part of that sum which comes from parameters with "passw" or "secret" in their names. */
+u64 conf_fence_passwords_digest(const struct conf_fence_params *params);
 /* What to use in place of the agent @name, because it switches no power; NULL: it may do so. */
 const char *conf_fence_substitute(const char *name);
 /* Why the parameter NAME=VALUE is not allowed, or NULL. */

@@ -5,6 +5,7 @@
 #include "cmclconfd_calls.h"
 #include "cmclconfd_digest.h"
 #include "cmclconfd_guest_problems.h"
+#include "cmclconfd_proof.h"
 #include "cmclconfd_record.h"
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_standby.h"
@@ -404,6 +405,7 @@ static void turn(struct standby *standby, u64 *pause_ns)
 		*pause_ns = *pause_ns > LOOK_NS ? *pause_ns : JOIN_NS;
 		return;
 	}
+	clconfd_proofs_fetch(standby->daemon, standby->status);
 	plans_update(standby);
 	if (has_joined(standby) || renew)
 		json_object_foreach(standby->plans, name, plan)

@@ -28,7 +28,7 @@ static void disproved_discard(struct fence_call *calls, size_t count)
 	for (size_t i = 0; i < count; i++)
 		if (calls[i].answer.stop_ms == FENCE_DISPROVED)
 			calls[i].answer = (struct fence_answer){
-				.state = FENCE_FAILED, .text = FENCE_DISPROVED_WHY,
+				.state = FENCE_FAILED, .text = FENCE_UNPROVED_WHY,
 				.stop_ms = FENCE_DISPROVED,
 			};
 }
@@ -189,25 +189,28 @@ static void status_serve(struct ipc_job *job, const struct conf *conf, const str
 			fence_state_names[verdict(calls, node->fence_count)->answer.state]));
 }
 
-/* Return: 0 or -errno. A proof from another node leaves this node's own measurement alone. */
-static int finding_save(const json_t *args, u64 digest)
+/* Return: 0 or -errno. cmdrill of 0.6 sends "proved" without a time; it only ends "disproved". */
+static int finding_save(const json_t *args, u64 digest, const struct conf_fence_params *params)
 {
 	json_int_t stop_ms = base_json_int(args, "stop_ms");
 
 	if (base_json_is(args, "action", "disproved"))
-		return fence_measured_save(FENCE_MEASURED_DIR, digest, FENCE_DISPROVED);
+		return fence_measured_save(FENCE_MEASURED_DIR, digest, params, FENCE_DISPROVED);
 	if (base_json_is(args, "action", "proved"))
-		return fence_measured_load(FENCE_MEASURED_DIR, digest) != FENCE_DISPROVED ? 0 :
-		       fence_measured_save(FENCE_MEASURED_DIR, digest, 0);
+		return fence_measured_load(FENCE_MEASURED_DIR, digest, params) != FENCE_DISPROVED ?
+		       0 : fence_measured_save(FENCE_MEASURED_DIR, digest, params, 0);
 	return stop_ms < 1 || stop_ms >= FENCE_DISPROVED ? -EINVAL :
-	       fence_measured_save(FENCE_MEASURED_DIR, digest, (u32)stop_ms);
+	       fence_measured_save(FENCE_MEASURED_DIR, digest, params, (u32)stop_ms);
 }
 
 static void finding_serve(struct ipc_job *job, const struct conf *conf,
 			  const struct conf_fence_device *device)
 {
-	int err = finding_save(job->args, fence_measured_digest(conf, device));
+	struct conf_fence_params params;
+	int err;
 
+	conf_fence_params_get(conf, device, &params);
+	err = finding_save(job->args, fence_measured_digest(conf, device), &params);
 	if (err)
 		ipc_job_fail(job, -err, "the drill's result cannot be saved: %s", strerror(-err));
 	else

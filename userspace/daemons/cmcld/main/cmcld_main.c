@@ -233,7 +233,7 @@ int main(int argc, char **argv)
 			.disk = MEMBER_DISK_FILE, .assist = IPC_SOCKET_CMSRVASSISTD,
 			.resets = CMCLD_RESETS_FILE, .runs = CMCLD_RUNS_FILE, .lan = true,
 			.holds = CMCLD_INHERIT_FILE, .attributes = ATTR_FILE,
-			.fence = FENCE_SOCKET,
+			.fence = FENCE_SOCKET, .proofs = FENCE_MEASURED_DIR,
 			.kept = { PKG_KEPT_FILE, PKG_KEPT_COPY, PKG_DETACHED_FILE },
 		},
 		.ring = LOGRING_PATH,

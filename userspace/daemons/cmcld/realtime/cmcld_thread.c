@@ -409,7 +409,8 @@ static int rooms_create(struct cmcld_thread *thread)
 	if (!err)
 		err = cmcld_wait_create(cmcld);
 	if (!err)
-		err = cmcld_nodes_create(cmcld) ?: cmcld_power_create(cmcld, thread->places.fence);
+		err = cmcld_nodes_create(cmcld) ?:
+		      cmcld_power_create(cmcld, thread->places.fence, thread->places.proofs);
 	if (!err)
 		err = cmcld_outage_create(cmcld) ?: cmcld_health_create(cmcld);
 	if (!err)

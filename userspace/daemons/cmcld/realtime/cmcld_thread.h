@@ -16,6 +16,7 @@ struct cmcld_thread_places {
 	struct cmcld_kept_places kept;
 	const char *confd;	/* socket of cmclconfd; NULL: it is not asked */
 	const char *fence;	/* socket of the fence agents */
+	const char *proofs;	/* directory of the fence devices' drills */
 	bool lan;		/* manage the host's interfaces */
 };
 

@@ -12,11 +12,9 @@ enum cmcld_device_state {
 	CMCLD_DEVICE_WRONG,	/* it says "off" of a node that runs */
 };
 
-/* @stop_ns: from a request until the machine stands still; 0: it has not said "on" */
+/* @stop_ns: from a request until the machine stands still; 0: it has not passed its drill */
 struct cmcld_device_status {
 	enum cmcld_device_state state;
-	bool measured;
-	bool disproved;		/* it is WRONG because it has failed its drill */
 	u64 stop_ns;
 	char why[FENCE_TEXT_MAX];
 };

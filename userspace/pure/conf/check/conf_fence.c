@@ -130,6 +130,16 @@ u64 conf_fence_digest(const struct conf *conf, const struct conf_fence_device *d
 	return digest;
 }
 
+u64 conf_fence_passwords_digest(const struct conf_fence_params *params)
+{
+	u64 digest = 0;
+
+	for (u8 i = 0; i < params->count; i++)
+		if (is_password(params->text[i]))
+			digest += param_digest(params, i);
+	return digest;
+}
+
 const char *conf_fence_substitute(const char *name)
 {
 	for (size_t i = 0; i < COUNT(powerless); i++)

@@ -19,12 +19,11 @@ static json_t *device_json(u8 index, const char *agent, const struct cmcld_devic
 	};
 	json_int_t stop_ns = (json_int_t)status->stop_ns;
 
-	return utf8_pack("{s:o, s:s, s:s, s:s*, s:s*, s:o*, s:b}",
+	return utf8_pack("{s:o, s:s, s:s, s:s*, s:o*, s:b}",
 			 "name", utf8_sprintf("%d", index + 1), "agent", agent,
 			 "status", states[status->state], "why", *status->why ? status->why : NULL,
-			 "fault", status->disproved ? "disproved" : NULL,
 			 "stop_ns", stop_ns ? json_integer(stop_ns) : NULL,
-			 "measured", status->measured);
+			 "measured", stop_ns != 0);
 }
 
 void cmcld_json_fence_node(const struct cmcld_snapshot *snapshot, int index, json_t *node)

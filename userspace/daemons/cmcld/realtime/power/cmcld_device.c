@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/*
- * The checks of fence devices.  Some agents say "off" of a machine that they cannot find, so a
- * device is trusted only from an answer "on" until it says "off" of a node that runs.
- */
+/* The checks of fence devices, and when they are due. */
 #include "cmcld_target.h"
 
 #include <time.h>
@@ -17,8 +14,6 @@
 #define SPACING_NS	(2 * BASE_NS_PER_S)
 /* Beyond MEMBER_TIMEOUT, until a node that has lost its power is known to be silent. */
 #define DOUBT_NS	(2 * BASE_NS_PER_S)
-/* From the command until the machine stands still, unless a drill has measured the device. */
-#define ASSUMED_STOP_NS	(3 * BASE_NS_PER_S)
 
 void cmcld_device_tell(struct cmcld *cmcld, const struct cmcld_target *target)
 {
@@ -27,13 +22,9 @@ void cmcld_device_tell(struct cmcld *cmcld, const struct cmcld_target *target)
 		.type = MEMBER_EVENT_DEVICE, .device = { .id = target->id, .exists = count },
 	};
 
-	/* The device that a request would try first. */
-	for (u8 i = count; i--; ) {
-		const struct cmcld_device_status *status = &target->device[i].status;
-
-		if (status->stop_ns && (status->state == CMCLD_DEVICE_UP || !event.device.stop_ns))
-			event.device.stop_ns = status->stop_ns;
-	}
+	for (u8 i = 0; i < count; i++)
+		if (target->device[i].status.stop_ns > event.device.stop_ns)
+			event.device.stop_ns = target->device[i].status.stop_ns;
 	cmcld_member_event(cmcld, &event);
 }
 
@@ -46,10 +37,8 @@ static void state_set(struct cmcld *cmcld, struct cmcld_target *target,
 	enum cmcld_device_state before = status->state;
 
 	status->state = state;
-	status->disproved = false;
 	base_str_print(status->why, sizeof(status->why), "%s", why);
 	cmcld_publish_mark(cmcld);
-	cmcld_device_tell(cmcld, target);
 	if (state == before || (state == CMCLD_DEVICE_UP && before == CMCLD_DEVICE_UNKNOWN))
 		return;
 	if (state == CMCLD_DEVICE_UP) {
@@ -66,36 +55,36 @@ void cmcld_device_checked(struct cmcld *cmcld, struct cmcld_target *target,
 			  const struct fence_answer *answer)
 {
 	struct cmcld_device *device = &target->device[target->order.device];
-	u64 now_ns = base_clock_ns(), asking_ns = now_ns - target->order.begun_ns;
+	u64 silent_ns = base_clock_ns() + cmcld->conf->cluster.member_timeout_ns + DOUBT_NS;
 
 	device->check_ns = CMCLD_NEVER;
-	if (answer->stop_ms == FENCE_DISPROVED) {
-		device->status.stop_ns = device->status.measured = 0;
-		state_set(cmcld, target, CMCLD_DEVICE_WRONG, FENCE_DISPROVED_WHY);
-		device->status.disproved = true;
-	} else if (answer->state == FENCE_IS_ON) {
-		device->status.measured = answer->stop_ms;
-		device->status.stop_ns = answer->stop_ms ? answer->stop_ms * BASE_NS_PER_MS :
-							   2 * asking_ns + ASSUMED_STOP_NS;
+	/* An order that has not reached tocsin-fence.socket says nothing about the proof. */
+	if (answer->state != FENCE_FAILED || answer->stop_ms)
+		device->status.stop_ns = fence_is_proved(answer->stop_ms) ?
+					 answer->stop_ms * BASE_NS_PER_MS : 0;
+	cmcld_device_tell(cmcld, target);
+	if (answer->state == FENCE_IS_ON) {
 		state_set(cmcld, target, CMCLD_DEVICE_UP, "");
 	} else {
 		target->doubt = *answer;
-		target->doubt_ns = now_ns + cmcld->conf->cluster.member_timeout_ns + DOUBT_NS;
+		target->doubt_ns = silent_ns;
 	}
 }
 
+void cmcld_device_check(struct cmcld *cmcld, struct cmcld_target *target)
+{
+	cmcld_target_ask(cmcld, target, FENCE_STATUS, cmcld_device_checked);
+}
+
+/* Some agents say "off" of a machine that they cannot find. Only an "on" ends that state. */
 void cmcld_device_blame(struct cmcld *cmcld, struct cmcld_target *target)
 {
-	struct cmcld_device_status *status = &target->device[target->order.device].status;
-
 	target->doubt_ns = 0;
-	if (target->doubt.state != FENCE_IS_OFF) {
+	if (target->doubt.state == FENCE_IS_OFF)
+		state_set(cmcld, target, CMCLD_DEVICE_WRONG,
+			  "it says that the node is off, but the node runs");
+	else if (target->device[target->order.device].status.state != CMCLD_DEVICE_WRONG)
 		state_set(cmcld, target, CMCLD_DEVICE_DOWN, target->doubt.text);
-		return;
-	}
-	status->stop_ns = status->measured = 0;
-	state_set(cmcld, target, CMCLD_DEVICE_WRONG,
-		  "it says that the node is off, but the node runs");
 }
 
 /* ---- when ---- */

@@ -46,20 +46,18 @@ static void order_close(const struct cmcld *cmcld, struct cmcld_target *target)
 	target->order.fd = -1;
 }
 
-void cmcld_target_ask(struct cmcld *cmcld, struct cmcld_target *target, u8 device,
-		      enum fence_action action, cmcld_answer_fn *answered)
+void cmcld_target_ask(struct cmcld *cmcld, struct cmcld_target *target, enum fence_action action,
+		      cmcld_answer_fn *answered)
 {
 	struct epoll_event readable = { .events = EPOLLIN, .data.ptr = target };
-	u64 now_ns = base_clock_ns();
-	u64 deadline_ns = now_ns + cmcld->conf->cluster.fencing.timeout_ns;
+	u64 deadline_ns = base_clock_ns() + cmcld->conf->cluster.fencing.timeout_ns;
 	struct fence_answer failure;
 
-	target->order = (struct cmcld_order){
-		.device = device, .answered = answered,
-		.begun_ns = now_ns, .end_ns = deadline_ns + FENCE_ANSWER_NS,
-		.fd = fence_ask(cmcld->power->socket, cmcld->conf,
-				configured(cmcld, target, device), action, deadline_ns, &failure),
-	};
+	target->order.answered = answered;
+	target->order.end_ns = deadline_ns + FENCE_ANSWER_NS;
+	target->order.fd = fence_ask(cmcld->power->socket, cmcld->conf,
+				     configured(cmcld, target, target->order.device), action,
+				     deadline_ns, &failure);
 	/* If the descriptor cannot be watched, the answer is read at the order's end. */
 	if (target->order.fd >= 0)
 		epoll_ctl(cmcld->power->orders, EPOLL_CTL_ADD, target->order.fd, &readable);
@@ -84,11 +82,10 @@ static void check_cancel(const struct cmcld *cmcld, struct cmcld_target *target)
 
 /* ---- steps ---- */
 
-enum step_kind { STEP_END, STEP_OFF, STEP_BLAME, STEP_ON, STEP_CHECK };
-
+/* @device: @take finds it in the target's order */
 struct step {
 	u64 at_ns;
-	enum step_kind kind;
+	void (*take)(struct cmcld *cmcld, struct cmcld_target *target);
 	u8 device;
 };
 
@@ -108,18 +105,18 @@ static struct step next_step(const struct cmcld *cmcld, const struct cmcld_targe
 	if (!target->id)
 		return next;
 	if (target->order.fd >= 0)
-		return (struct step){ .at_ns = target->order.end_ns, .kind = STEP_END };
+		return (struct step){ target->order.end_ns, order_end, target->order.device };
 	if (target->requested)
-		return (struct step){ .kind = STEP_OFF };
+		return (struct step){ .take = cmcld_switch_off };
 	if (target->doubt_ns)
-		return (struct step){ .at_ns = target->doubt_ns, .kind = STEP_BLAME };
+		return (struct step){ target->doubt_ns, cmcld_device_blame, target->order.device };
 	for (u8 i = 0; i < cmcld_target_count(cmcld, target); i++) {
 		const struct cmcld_device *device = &target->device[i];
 
 		if (device->owed && device->on_ns < next.at_ns)
-			next = (struct step){ device->on_ns, STEP_ON, i };
+			next = (struct step){ device->on_ns, cmcld_switch_on, i };
 		if (target->heard && device->check_ns < next.at_ns && is_idle(cmcld->power))
-			next = (struct step){ device->check_ns, STEP_CHECK, i };
+			next = (struct step){ device->check_ns, cmcld_device_check, i };
 	}
 	return next;
 }
@@ -149,17 +146,8 @@ static void on_timer(void *arg, u64 now_ns)
 
 		if (step.at_ns > now_ns)
 			continue;
-		if (step.kind == STEP_END)
-			order_end(cmcld, target);
-		else if (step.kind == STEP_OFF)
-			cmcld_switch_off(cmcld, target);
-		else if (step.kind == STEP_BLAME)
-			cmcld_device_blame(cmcld, target);
-		else if (step.kind == STEP_ON)
-			cmcld_switch_on(cmcld, target, step.device);
-		else
-			cmcld_target_ask(cmcld, target, step.device, FENCE_STATUS,
-					 cmcld_device_checked);
+		target->order.device = step.device;
+		step.take(cmcld, target);
 	}
 	timer_set(cmcld);
 }
@@ -172,6 +160,21 @@ static void on_orders(void *arg, u32 events)
 
 	if (epoll_wait(cmcld->power->orders, &ready, 1, 0) == 1)
 		order_end(cmcld, ready.data.ptr);
+	timer_set(cmcld);
+}
+
+/* A drill has saved its result, which the next check brings. */
+static void on_proofs(void *arg, u32 events)
+{
+	struct cmcld *cmcld = arg;
+	char ignored[4096];
+
+	if (read(cmcld->power->proofs, ignored, sizeof(ignored)) <= 0)
+		return;
+	for_each_target(target, cmcld->power) {
+		check_cancel(cmcld, target);
+		cmcld_device_renew(cmcld, target);
+	}
 	timer_set(cmcld);
 }
 
@@ -215,11 +218,11 @@ void cmcld_power_kernel_event(struct cmcld *cmcld, const struct core_event *even
 	} else if (event->type == CORE_EVENT_PEER_HEARD && target->heard != event->incarnation) {
 		target->heard = event->incarnation;
 		target->is_off = target->left_off = false;
-		target->failed &= target->requested;
 		if (target->requested && cmcld_switch_is_void(target))
 			order_close(cmcld, target);
-		if (target->newest != target->heard)
+		if (target->newest != target->heard || target->failed)
 			cmcld_device_renew(cmcld, target);
+		target->failed &= target->requested;
 		target->newest = target->heard;
 	}
 	timer_set(cmcld);
@@ -270,19 +273,6 @@ bool cmcld_power_works(const struct cmcld *cmcld, u16 id)
 	return false;
 }
 
-/* No check runs while a request is repeated, so a check's "up", or none, is out of date. */
-static void devices_show_failed(struct cmcld_fenced *fenced, u8 count)
-{
-	for (u8 i = 0; i < count; i++) {
-		struct cmcld_device_status *status = &fenced->device[i];
-
-		if (status->state != CMCLD_DEVICE_UP && status->state != CMCLD_DEVICE_UNKNOWN)
-			continue;
-		status->state = CMCLD_DEVICE_DOWN;
-		base_str_copy(status->why, sizeof(status->why), "it could not switch the node off");
-	}
-}
-
 void cmcld_power_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 {
 	const struct conf_cluster *cluster = &cmcld->conf->cluster;
@@ -302,8 +292,6 @@ void cmcld_power_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snap
 			fenced->fencing = CMCLD_FENCING_LEFT_OFF;
 		if (fenced->fencing > CMCLD_FENCING_PENDING)
 			memcpy(fenced->why, target->why, sizeof(fenced->why));
-		if (fenced->fencing == CMCLD_FENCING_BLOCKED)
-			devices_show_failed(fenced, cluster->node[i].fence_count);
 	}
 }
 
@@ -354,7 +342,7 @@ void cmcld_power_configure(struct cmcld *cmcld)
 	timer_set(cmcld);
 }
 
-int cmcld_power_create(struct cmcld *cmcld, const char *socket)
+int cmcld_power_create(struct cmcld *cmcld, const char *socket, const char *proofs)
 {
 	struct cmcld_power *power = calloc(1, sizeof(*power));
 
@@ -362,6 +350,10 @@ int cmcld_power_create(struct cmcld *cmcld, const char *socket)
 		return -ENOMEM;
 	cmcld->power = power;
 	power->socket = socket;
+	/* Without the watch, a result arrives with the regular check. */
+	power->proofs = proofs ? fence_measured_watch(proofs) : -1;
+	if (power->proofs >= 0)
+		cmcld_loop_watch(cmcld->loop, power->proofs, EPOLLIN, on_proofs, cmcld);
 	power->orders = epoll_create1(EPOLL_CLOEXEC);
 	if (power->orders < 0)
 		return -errno;
@@ -380,6 +372,8 @@ void cmcld_power_destroy(struct cmcld *cmcld)
 			order_close(cmcld, target);
 	if (cmcld->power->orders >= 0)
 		close(cmcld->power->orders);
+	if (cmcld->power->proofs >= 0)
+		close(cmcld->power->proofs);
 	free(cmcld->power);
 	cmcld->power = NULL;
 }

@@ -7,8 +7,8 @@
 
 #include "cmcld.h"
 
-/* @socket: as for fence_ask(); it outlives the thread. Return: 0 or -errno. */
-int cmcld_power_create(struct cmcld *cmcld, const char *socket);
+/* @socket: for fence_ask(); it outlives the thread. @proofs: may be NULL. Return: 0 or -errno. */
+int cmcld_power_create(struct cmcld *cmcld, const char *socket, const char *proofs);
 void cmcld_power_destroy(struct cmcld *cmcld);
 /* At the start, and after the membership has taken over a new cmcld->conf. */
 void cmcld_power_configure(struct cmcld *cmcld);

@@ -122,10 +122,13 @@ static void why_set(struct cmcld *cmcld, struct cmcld_target *target, const char
 static void off_answered(struct cmcld *cmcld, struct cmcld_target *target,
 			 const struct fence_answer *answer)
 {
-	if (answer->state == FENCE_IS_OFF || answer->state == FENCE_WAS_OFF)
+	if (answer->state == FENCE_IS_OFF || answer->state == FENCE_WAS_OFF) {
 		off_confirm(cmcld, target, answer->state == FENCE_WAS_OFF);
-	else
-		why_set(cmcld, target, answer->text);
+		return;
+	}
+	why_set(cmcld, target, answer->text);
+	target->doubt = *answer;
+	cmcld_device_blame(cmcld, target);
 }
 
 /* "off" directly follows an "on", so that it never waits for a device that is out of reach. */
@@ -134,8 +137,10 @@ static void off_asked(struct cmcld *cmcld, struct cmcld_target *target,
 {
 	struct cmcld_device *device = &target->device[target->order.device];
 
-	if (answer->stop_ms == FENCE_DISPROVED) {
-		why_set(cmcld, target, FENCE_DISPROVED_WHY);
+	if (answer->state != FENCE_IS_ON && answer->state != FENCE_IS_OFF) {
+		off_answered(cmcld, target, answer);
+	} else if (!fence_is_proved(answer->stop_ms)) {
+		why_set(cmcld, target, FENCE_UNPROVED_WHY);
 	} else if (answer->state == FENCE_IS_ON && target->turn == MEMBER_TURN_NEVER) {
 		why_set(cmcld, target, "it is on, and this node may not switch it off");
 	} else if (answer->state == FENCE_IS_ON && target->turn == MEMBER_TURN_LATER) {
@@ -148,11 +153,9 @@ static void off_asked(struct cmcld *cmcld, struct cmcld_target *target,
 		cmcld_device_checked(cmcld, target, answer);
 		device->owed = true;
 		device->on_ns = device->attempts = 0;
-		cmcld_target_ask(cmcld, target, target->order.device, FENCE_OFF, off_answered);
-	} else if (answer->state != FENCE_IS_OFF) {
-		why_set(cmcld, target, answer->text);
-	} else if (!device->status.stop_ns) {
-		why_set(cmcld, target, "it says off, but has not said on while the node ran");
+		cmcld_target_ask(cmcld, target, FENCE_OFF, off_answered);
+	} else if (device->status.state == CMCLD_DEVICE_WRONG) {
+		why_set(cmcld, target, "it says off, but has also said so while the node ran");
 	} else {
 		off_confirm(cmcld, target, true);
 	}
@@ -186,7 +189,8 @@ void cmcld_switch_off(struct cmcld *cmcld, struct cmcld_target *target)
 		return;
 	}
 	target->done |= (u8)(1U << device);
-	cmcld_target_ask(cmcld, target, (u8)device, FENCE_STATUS, off_asked);
+	target->order.device = (u8)device;
+	cmcld_target_ask(cmcld, target, FENCE_STATUS, off_asked);
 }
 
 /* ---- on ---- */
@@ -231,19 +235,17 @@ static void on_answered(struct cmcld *cmcld, struct cmcld_target *target,
 static void on_asked(struct cmcld *cmcld, struct cmcld_target *target,
 		     const struct fence_answer *answer)
 {
-	u8 device = target->order.device;
-
-	target->device[device].said_off = answer->state == FENCE_IS_OFF;
+	target->device[target->order.device].said_off = answer->state == FENCE_IS_OFF;
 	if (answer->state == FENCE_IS_OFF || answer->state == FENCE_IS_ON)
-		cmcld_target_ask(cmcld, target, device, FENCE_ON, on_answered);
+		cmcld_target_ask(cmcld, target, FENCE_ON, on_answered);
 	else
 		on_answered(cmcld, target, answer);
 }
 
-void cmcld_switch_on(struct cmcld *cmcld, struct cmcld_target *target, u8 index)
+void cmcld_switch_on(struct cmcld *cmcld, struct cmcld_target *target)
 {
 	const struct core_view *view = cmcld_member_view(cmcld);
-	struct cmcld_device *device = &target->device[index];
+	struct cmcld_device *device = &target->device[target->order.device];
 	bool runs = target->heard && !target->is_off;
 	u64 now_ns = base_clock_ns();
 
@@ -254,5 +256,5 @@ void cmcld_switch_on(struct cmcld *cmcld, struct cmcld_target *target, u8 index)
 			   cmcld_member_waiting(cmcld, target->id, now_ns)))
 		device->on_ns = now_ns + cmcld->conf->cluster.member_timeout_ns;
 	else
-		cmcld_target_ask(cmcld, target, index, FENCE_STATUS, on_asked);
+		cmcld_target_ask(cmcld, target, FENCE_STATUS, on_asked);
 }

@@ -34,7 +34,7 @@ typedef void cmcld_answer_fn(struct cmcld *cmcld, struct cmcld_target *target,
 struct cmcld_order {
 	int fd;
 	u8 device;
-	u64 begun_ns, end_ns;
+	u64 end_ns;
 	cmcld_answer_fn *answered;
 };
 
@@ -65,12 +65,12 @@ struct cmcld_target {
 
 /**
  * struct cmcld_power
- * @orders: an epoll descriptor for those under way
+ * @orders: an epoll descriptor for those under way; @proofs: of fence_measured_watch()
  * @turn_ns: of this node's next regular check; @turn: counts through the devices
  */
 struct cmcld_power {
 	const char *socket;
-	int timer, orders;
+	int timer, orders, proofs;
 	u64 turn_ns;
 	unsigned int turn;
 	struct cmcld_target target[CONF_NODES_MAX];
@@ -83,10 +83,9 @@ struct cmcld_power {
 /* cmcld_power.c */
 /* The number of its devices; 0 for a free entry. */
 u8 cmcld_target_count(const struct cmcld *cmcld, const struct cmcld_target *target);
-/* @answered may be called at once. */
-void cmcld_target_ask(struct cmcld *cmcld, struct cmcld_target *target, u8 device,
-		      enum fence_action action, cmcld_answer_fn *answered);
-/* That of the last order. */
+/* These two concern the device @target->order.device. @answered may be called at once. */
+void cmcld_target_ask(struct cmcld *cmcld, struct cmcld_target *target, enum fence_action action,
+		      cmcld_answer_fn *answered);
 const char *cmcld_target_agent(const struct cmcld *cmcld, const struct cmcld_target *target);
 
 /* cmcld_device.c */
@@ -94,7 +93,8 @@ const char *cmcld_target_agent(const struct cmcld *cmcld, const struct cmcld_tar
 void cmcld_device_renew(const struct cmcld *cmcld, struct cmcld_target *target);
 /* Makes the next regular check due, if this node's turn has come. */
 void cmcld_device_turn(struct cmcld *cmcld, u64 now_ns);
-/* Takes the answer to a status request. */
+/* Asks for the status, and takes the answer. */
+void cmcld_device_check(struct cmcld *cmcld, struct cmcld_target *target);
 cmcld_answer_fn cmcld_device_checked;
 /* The target's doubt counts now. */
 void cmcld_device_blame(struct cmcld *cmcld, struct cmcld_target *target);
@@ -105,6 +105,6 @@ void cmcld_device_tell(struct cmcld *cmcld, const struct cmcld_target *target);
 /* Does the request end, because the node's heartbeats arrive? */
 bool cmcld_switch_is_void(const struct cmcld_target *target);
 void cmcld_switch_off(struct cmcld *cmcld, struct cmcld_target *target);
-void cmcld_switch_on(struct cmcld *cmcld, struct cmcld_target *target, u8 device);
+void cmcld_switch_on(struct cmcld *cmcld, struct cmcld_target *target);
 
 #endif
