@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """cmimport and fence devices."""
 import random
+import re
 
 from imports import (CARRIED, CLUSTER, LEFT_OUT, NOT_NEEDED, NOT_POSSIBLE, Import, cib, meta,
                      pairs, primitive, scratch)
@@ -60,6 +61,11 @@ def settings(got):
             if line.startswith(("FENCE_POWER_ON", "FENCE_TIMEOUT"))]
 
 
+def drills(got):
+    """Where the report says to run a drill, and for which node."""
+    return re.findall(r"^  (\w+)# cmdrill --fence (\w+)$", got.said, re.M)
+
+
 def two_nodes():
     """cmimport asks two nodes with a fence device each for no other tie-breaker"""
     got = imported(bmc(1, delay="15") + bmc(2, pcmk_delay_max="5"),
@@ -72,7 +78,10 @@ def two_nodes():
     for subject in ("resource bmc1, parameter delay", "resource bmc2, parameter pcmk_delay_max",
                     "property priority-fencing-delay"):
         got.says(subject, NOT_NEEDED, "waits by itself")
+    got.says("resource bmc1, parameter delay", NOT_NEEDED, "by the drill")
     assert "FENCE_POLICY required" in got.said
+    assert drills(got) == [("n2", "n1"), ("n1", "n2")]
+    assert drills(imported(bmc(3))) == [("n1", "n3")] and not drills(imported(""))
     with scratch() as top:
         (top / "nodes").write_text("CLUSTER_NAME two\n" + "".join(
             f"NODE_NAME n{n}\nNETWORK_INTERFACE eth0\nHEARTBEAT_IP 10.1.0.{n}/24\n"

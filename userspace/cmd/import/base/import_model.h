@@ -153,7 +153,7 @@ struct package {
  * @draft: the nodes' networks are guessed. @no_links: not even from corosync.conf
  * @held: as in struct resource, for all packages
  * @networks: the entry of a draft, whose advice has to wait for the fence devices
- * @sbd_disk: its path, or a placeholder; NULL: no device uses sbd. @fenced: a node has a device
+ * @sbd_disk: its path, or a placeholder; NULL: no device uses sbd
  */
 struct import {
 	const struct import_input *input;
@@ -163,7 +163,7 @@ struct import {
 	struct element *configuration, **by_id;
 	unsigned int id_count, work, visit;
 	u64 standby;
-	bool again, draft, no_links, fenced;
+	bool again, draft, no_links;
 	struct entry *entries, *held, *networks;
 	unsigned int entry_count;
 	struct setting *property, *resource_default, *operation_default;

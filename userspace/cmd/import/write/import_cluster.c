@@ -193,7 +193,6 @@ void import_cluster_write(struct import *im)
 	power_on = import_fence_power_on_write(im, file);
 	fence_timeout = import_fence_timeout_write(im, file);
 	import_fence_parameters_judge(im);
-	im->fenced = import_fenced_count(im);
 	alerts_write(im, file);
 	if (packages)
 		import_line(im, file, NULL, "MAX_CONFIGURED_PACKAGES", "%u", CONF_PACKAGES_MAX);

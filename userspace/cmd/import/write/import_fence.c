@@ -105,6 +105,9 @@ static void parameter_judge(struct import *im, const struct device *device,
 		import_say(im, entry, CARRIED, "FENCE_POWER_ON no");
 	else if (value_among(name, ACTIONS))
 		import_say(im, entry, NOT_NEEDED, "Tocsin switches a node off, and then on");
+	else if (value_among(name, "delay pcmk_delay_base pcmk_delay_max"))
+		import_say(im, entry, NOT_NEEDED, "%s, for as long as its partner needs by the "
+			   "drill to switch it off", why);
 	else if (value_among(name, "missing_as_off missing-as-off") && value_true(parameter->value))
 		import_say(im, entry, LEFT_OUT, "%s", why);
 	else

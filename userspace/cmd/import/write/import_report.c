@@ -13,6 +13,8 @@
 
 #include <base/base_utf8.h>
 
+#include <conf/conf_fence.h>
+
 static const char *const verdict_words[] = {
 	[NOT_NEEDED] = "not needed",
 	[CARRIED] = "carried over",
@@ -159,6 +161,21 @@ static void packages_print(struct import *im, struct import_file *report)
 		      "After cmapplyconf, run: sh " IMPORT_SCRIPT);
 }
 
+static void drills_print(struct import *im, struct import_file *report)
+{
+	const struct conf_cluster *cluster = &im->conf->cluster;
+
+	if (!conf_has_fence_device(im->conf) || cluster->node_count < 2)
+		return;
+	print(im, report, "A fence device is used only after its drill, which reboots its node. So "
+	      "run these after cmruncl, before you apply the packages. Add --outlet for a node "
+	      "with a power strip.");
+	for (u16 i = 0; i < cluster->node_count; i++)
+		if (cluster->node[i].fence_count)
+			print(im, report, "  %s# cmdrill --fence %s", cluster->node[!i].name,
+			      cluster->node[i].name);
+}
+
 void import_report_write(struct import *im)
 {
 	struct entry **sorted = arena_take(im->arena, im->entry_count * sizeof(*sorted));
@@ -178,9 +195,11 @@ void import_report_write(struct import *im)
 	}
 	import_text(im, &report, NULL, "");
 	print(im, &report, "Tocsin differs from Pacemaker in these ways, whatever the files say:");
-	import_text(im, &report, NULL, im->fenced ? with_devices : without_devices);
+	import_text(im, &report, NULL, conf_has_fence_device(im->conf) ?
+		    with_devices : without_devices);
 	import_text(im, &report, NULL, differences);
 	import_text(im, &report, NULL, "");
+	drills_print(im, &report);
 	packages_print(im, &report);
 	if (count[LEFT_OUT])
 		print(im, &report, "Left out of the fencing: %u. Tocsin also works without fence "
