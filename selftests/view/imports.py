@@ -162,7 +162,7 @@ def drafts():
         "the nodes' networks"]
     got.says("the nodes' networks", NOT_POSSIBLE, "cmquerycl -c shop -n n1 -n n2 -n n3 -C")
     assert "HEARTBEAT_IP 192.168.11.3/24" in got.files["cluster.ascii"]
-    Import(INPUTS / "lab.xml", cluster=None).says("quorum of two nodes", NOT_POSSIBLE, "-q HOST")
+    Import(INPUTS / "lab.xml", cluster=None).says("quorum of two nodes", CARRIED, "a person")
     assert "QS_HOST qs" in Import(INPUTS / "lab.xml", "-q", "qs", cluster=None).files[
         "cluster.ascii"]
     with scratch() as top:

@@ -66,13 +66,18 @@ def drills(got):
     return re.findall(r"^  (\w+)# cmdrill --fence (\w+)$", got.said, re.M)
 
 
+def vouched(got):
+    """Where the report says to vouch for a silent node, and for which."""
+    return re.findall(r"^  (\w+)# cmruncl -f --powered-off (\w+)$", got.said, re.M)
+
+
 def two_nodes():
-    """cmimport asks two nodes with a fence device each for no other tie-breaker"""
+    """cmimport carries two nodes with or without fence devices, and says what needs a person"""
     got = imported(bmc(1, delay="15") + bmc(2, pcmk_delay_max="5"),
                    properties={"priority-fencing-delay": "15"}, cluster=None)
     assert devices(got) == {f"n{n}": [f"fence_ipmilan ip=10.0.9.{n} password={PASSWORD}"]
                             for n in (1, 2)}
-    assert "QS_HOST" not in str(got.files) and not settings(got)
+    assert "QS_HOST" not in str(got.files) and not settings(got) and not vouched(got)
     got.says("quorum of two nodes", CARRIED, "cmdrill --fence")
     got.says("the nodes' networks", NOT_POSSIBLE, "-n n1 -n n2 -C")
     for subject in ("resource bmc1, parameter delay", "resource bmc2, parameter pcmk_delay_max",
@@ -86,13 +91,18 @@ def two_nodes():
         (top / "nodes").write_text("CLUSTER_NAME two\n" + "".join(
             f"NODE_NAME n{n}\nNETWORK_INTERFACE eth0\nHEARTBEAT_IP 10.1.0.{n}/24\n"
             for n in (1, 2)))
-        text = cib(bmc(1) + bmc(2) + primitive("a")).replace(THIRD, "")
-        assert Import(text, cluster=top / "nodes").code == 0
-    for resources, properties in ((bmc(1), {}), (bmc(1) + bmc(2, meta(target_role="Stopped")), {}),
-                                  (bmc(1) + bmc(2), {"stonith-enabled": "false"})):
-        got = imported(resources, properties=properties, cluster=None)
-        got.says("quorum of two nodes", NOT_POSSIBLE, "a fence device each")
-        assert list(devices(got)) == ([] if properties else ["n1"])
+        for resources, properties, bare in (
+                (bmc(1) + bmc(2), {}, []), (bmc(1), {}, [("n1", "n2")]),
+                (bmc(1) + bmc(2, meta(target_role="Stopped")), {}, [("n1", "n2")]),
+                (bmc(1) + bmc(2), {"stonith-enabled": "false"}, [("n2", "n1"), ("n1", "n2")]),
+                ("", {}, [("n2", "n1"), ("n1", "n2")])):
+            text = cib(resources + primitive("a"), "", properties).replace(THIRD, "")
+            got = Import(text, cluster=top / "nodes")
+            assert got.code == 0 and "QS_HOST" not in str(got.files), got.said
+            assert vouched(got) == bare and len(devices(got)) == 2 - len(bare), got.said
+            got.says("quorum of two nodes", CARRIED, "needs a person" if bare else "break the tie")
+        assert not vouched(Import(text, "-q", "qs", cluster=top / "nodes"))
+    assert not vouched(imported(""))
 
 
 def plugs():
@@ -251,7 +261,7 @@ def refused():
     assert devices(got) == {
         "n1": [f'fence_ipmilan ip=10.0.9.1 "password={PASSWORD} # \\"x\\" y=z"']}
     got = imported(device("sbd", "external/sbd", sbd_device="/dev/disk/by-id/a-1"), cluster=None)
-    got.says("quorum of two nodes", NOT_POSSIBLE, "cmquerycl -L /dev/disk/by-id/a-1 ")
+    got.says("quorum of two nodes", LEFT_OUT, "cmquerycl -L /dev/disk/by-id/a-1 ")
     got.says("the nodes' networks", NOT_POSSIBLE, "-L /dev/disk/by-id/a-1 -C")
 
 

@@ -16,8 +16,6 @@
 
 #include <conf/conf_lun.h>
 
-#define UNKNOWN_SERVER	"quorum-server.invalid"
-
 /* Return: has the cluster a quorum server or a lock LUN? */
 static bool quorum_server_write(struct import *im, struct import_file *file)
 {
@@ -56,21 +54,18 @@ static const char *tie_breaker_write(struct import *im, struct import_file *file
 		return " -q HOST";
 	entry = import_entry(im, NULL, "quorum of two nodes");
 	if (import_fenced_count(im) == 2) {
-		import_say(im, entry, CARRIED, "their fence devices break the tie; prove each with "
-			   "cmdrill --fence NODE");
-		return "";
-	}
-	import_line(im, file, NULL, "QS_HOST", UNKNOWN_SERVER);
-	if (im->sbd_disk) {
-		import_say(im, entry, NOT_POSSIBLE, "make the disk of sbd their lock LUN, in a "
-			   "file from cmquerycl -L %s that -C names; or name a quorum server with "
-			   "-q HOST", im->sbd_disk);
+		import_say(im, entry, CARRIED, "their fence devices break the tie, once each has "
+			   "passed cmdrill --fence");
+	} else if (im->sbd_disk) {
+		import_say(im, entry, LEFT_OUT, "a takeover from a silent node needs a person, "
+			   "unless the disk of sbd becomes their lock LUN, in a file from "
+			   "cmquerycl -L %s that -C names", im->sbd_disk);
 		return arena_print(im->arena, " -L %s", im->sbd_disk);
+	} else {
+		import_say(im, entry, CARRIED, "each keeps its own packages, but a takeover from a "
+			   "silent node needs a person; see below");
 	}
-	import_say(im, entry, NOT_POSSIBLE,
-		   "they need a quorum server on a third host, named with -q HOST; or a lock LUN, "
-		   "in a file from cmquerycl -L that -C names; or a fence device each");
-	return " -q HOST";
+	return "";
 }
 
 /* A tie may forgive only half of MEMBER_TIMEOUT. Return: the line was written. */

@@ -14,6 +14,7 @@
 #include <base/base_utf8.h>
 
 #include <conf/conf_fence.h>
+#include <conf/conf_lun.h>
 
 static const char *const verdict_words[] = {
 	[NOT_NEEDED] = "not needed",
@@ -161,6 +162,26 @@ static void packages_print(struct import *im, struct import_file *report)
 		      "After cmapplyconf, run: sh " IMPORT_SCRIPT);
 }
 
+/* Says what needs a person if two nodes have no arbiter, and one of them has no fence device. */
+static void person_print(struct import *im, struct import_file *report)
+{
+	const struct conf_node *node = im->conf->cluster.node;
+
+	if (im->conf->cluster.node_count != 2 || conf_arbiter_name(im->conf) ||
+	    (node[0].fence_count && node[1].fence_count))
+		return;
+	print(im, report, "Planned moves, failed services, shutdowns and panics with last words "
+	      "need no person. But if a node without a fence device loses its power, hangs or is "
+	      "cut off, the other does not take its packages over. Then make sure that it is "
+	      "powered off, and say so:");
+	for (u16 i = 0; i < 2; i++)
+		if (!node[i].fence_count)
+			print(im, report, "  %s# cmruncl -f --powered-off %s", node[!i].name,
+			      node[i].name);
+	print(im, report, "For a takeover without you, add a quorum server with -q HOST, a lock "
+	      "LUN, or a fence device for each node.");
+}
+
 static void drills_print(struct import *im, struct import_file *report)
 {
 	const struct conf_cluster *cluster = &im->conf->cluster;
@@ -199,6 +220,7 @@ void import_report_write(struct import *im)
 		    with_devices : without_devices);
 	import_text(im, &report, NULL, differences);
 	import_text(im, &report, NULL, "");
+	person_print(im, &report);
 	drills_print(im, &report);
 	packages_print(im, &report);
 	if (count[LEFT_OUT])
