@@ -168,7 +168,7 @@ def node_down(stage):
     stage.shoot("node-down")
     stage.cluster.cluster["quorum_server"]["status"] = "down"
     stage.open()
-    page.until_text("#fact-survival", "No", "if one fails, both stop")
+    page.until_text("#fact-survival", "No", "neither can take over")
     page.until_text("#problems", "Quorum server qs1 is down")
     stage.cluster.events.clear()
     stage.open()

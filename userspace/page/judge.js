@@ -100,7 +100,7 @@ export function survival(data) {
 		return { level: "unknown", words: "Not known", text: "" };
 	if (up < 2 || (up === 2 && tie))
 		return { level: "bad", words: "No", text: up < 2 ? "only one node is up" :
-			"two nodes are up without a working tie-breaker: if one fails, both stop" };
+			"two nodes are up without a working tie-breaker: neither can take over" };
 	if (stuck.length)
 		return { level: "warn", words: "Not for all", text:
 			`${names(stuck.map((p) => p.name))} would stay down` };

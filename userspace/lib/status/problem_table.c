@@ -13,7 +13,7 @@ const struct problem_word problem_takeovers[TAKEOVER_VALUES] = {
 	[TAKEOVER_DOUBTFUL] = { "doubtful", "A takeover may fail." },
 	[TAKEOVER_UNFIT] = { "unfit", "The named node cannot take over. Another node may." },
 	[TAKEOVER_STALLED] = { "stalled", "The members may be unable to agree on a takeover." },
-	[TAKEOVER_TIE] = { "tie", "Of two members, neither survives the loss of the other." },
+	[TAKEOVER_TIE] = { "tie", "Of two members, neither can take over from the other." },
 	[TAKEOVER_NONE] = { "none", "No node takes over the named package, or any package." },
 };
 
