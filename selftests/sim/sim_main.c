@@ -28,6 +28,7 @@ struct options {
 	bool isolation;
 	bool returns;
 	bool power;
+	bool pairs;
 	const char *scenario;
 };
 
@@ -116,7 +117,8 @@ static int run_one(const struct options *options, u64 seed, const struct scenari
 		sim_params_draw(&params, seed);
 	if (options->returns && params.override != SIM_OVERRIDE_RANDOM_RETURN)
 		return 0;
-	if (options->power && !params.power.exists)
+	if ((options->power && !params.power.exists) ||
+	    (options->pairs && !sim_power_breaks_ties(&params)))
 		return 0;
 	if (options->isolation && !params.isolation_ns)
 		params.isolation_ns = SIM_ISOLATION_TIMEOUTS * params.timeout_ns;
@@ -206,6 +208,7 @@ static int usage(FILE *out, int code)
 		"  --isolation    every world has an ISOLATION_TIMEOUT\n"
 		"  --returns      only worlds in which lost nodes return at a random moment\n"
 		"  --power        only worlds with fence devices\n"
+		"  --pairs        only worlds of two nodes without an arbiter\n"
 		"  --digest       print a digest of all that happened in each world\n"
 		"example: tocsin-sim --seed 1 --count 1000\n");
 	return code;
@@ -227,6 +230,7 @@ static const struct option longs[] = {
 	{ "isolation", no_argument, NULL, 'i' },
 	{ "returns", no_argument, NULL, 'O' },
 	{ "power", no_argument, NULL, 'w' },
+	{ "pairs", no_argument, NULL, '2' },
 	{ "digest", no_argument, NULL, 'd' },
 	{ "help", no_argument, NULL, 'h' },
 	{ NULL, 0, NULL, 0 },
@@ -282,6 +286,9 @@ static int parse(int argc, char **argv, struct options *options)
 			break;
 		case 'w':
 			options->power = true;
+			break;
+		case '2':
+			options->pairs = true;
 			break;
 		case 'd':
 			options->twice = true;
