@@ -370,6 +370,18 @@ class Player:
                             for status in self.world.members().values()] != [True, True] and
                    Finding("expectation", "power does not break the tie"))
 
+    def step_breaker(self, kind):
+        """Waits until the members rely on this tie-breaker.  With none, they get last words."""
+        if kind == "fence":
+            self.step_armed()
+            return
+        for node in self.world.nodes if kind == "none" else ():
+            node.run("touch /run/last-words")
+        part = {"qs": "quorum_server", "lun": "lock_lun", "none": "fencing"}[kind]
+        self.until(lambda: not all(status["cluster"].get(part, {}).get("arbiter")
+                                   for status in self.world.members().values()) and
+                   Finding("expectation", f"the members do not rely on {part}"))
+
     def step_switched(self, name, *acts):
         """Waits until the node's devices have done just this since the last such step."""
         done = self.world.devices.done.setdefault(name, [])

@@ -29,6 +29,7 @@ static void shared_unlock(void);
 #define nl_close	fake_close
 #define nl_events_read	fake_events_read
 #define nl_key_set	fake_key_set
+#define nl_peer_get	fake_peer_get
 #define nl_peer_set	fake_peer_set
 #define nl_stats_get	fake_stats_get
 #define nl_toc_request	fake_toc_request
@@ -37,6 +38,7 @@ static void shared_unlock(void);
 #undef nl_close
 #undef nl_events_read
 #undef nl_key_set
+#undef nl_peer_get
 #undef nl_peer_set
 #undef nl_stats_get
 #undef nl_toc_request
@@ -51,6 +53,7 @@ __typeof__(fake_attach) nl_attach;
 __typeof__(fake_close) nl_close;
 __typeof__(fake_events_read) nl_events_read;
 __typeof__(fake_key_set) nl_key_set;
+__typeof__(fake_peer_get) nl_peer_get;
 __typeof__(fake_peer_set) nl_peer_set;
 __typeof__(fake_stats_get) nl_stats_get;
 __typeof__(fake_toc_request) nl_toc_request;
@@ -325,6 +328,20 @@ int nl_key_set(struct nl *nl, u8 slot, u32 key_id, const u8 key[TOCSIN_KEY_SIZE]
 		module->signs = transmit ? slot : -1;
 	shared_unlock();
 	return 0;
+}
+
+int nl_peer_get(struct nl *nl, u16 id, struct nl_peer *peer)
+{
+	enum core_words words = access(LAST_WORDS, F_OK) ? CORE_WORDS_OFF : CORE_WORDS_RESET;
+	int err = fake_peer_get(nl, id, peer);
+
+	shared_lock();
+	for (u8 i = 0; !err && i < peer->info.paths; i++) {
+		core_path_read(nl->core, id, i, &peer->path[i].info);
+		peer->path[i].words = words;
+	}
+	shared_unlock();
+	return err;
 }
 
 int nl_peer_set(struct nl *nl, u16 id, const char *name, const struct nl_path_address *path,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: pure/pkg pure/attr pure/conf kmod/core
+// rooms: pure/pkg pure/attr pure/conf pure/member/base/member_value.c kmod/core
 /*
  * Any bytes as the record of a package (first byte even) or as a message of another
  * node.  What is taken must encode and decode to the same bytes; the package manager

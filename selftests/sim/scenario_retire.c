@@ -15,13 +15,16 @@ enum stage { STAGE_JUDGE, STAGE_JOIN, STAGE_STORM };
  * @stay: the nodes that are members in the end
  * @epoch: the view must stay, unless it is 0
  * @needed: a package has no other node
+ * @provable: the nodes have last words or fence devices
+ * @goes: the member of two whose disk fails
  */
 static struct faults {
 	enum member_disk_state kind[SIM_NODES_MAX];
 	u64 from_ns[SIM_NODES_MAX], until_ns[SIM_NODES_MAX];
 	u32 stay;
 	u64 epoch;
-	bool needed, pinned;
+	bool needed, pinned, provable;
+	struct core_member goes;
 } faults;
 
 static u64 roll(struct sim_world *world, u64 below)
@@ -37,7 +40,9 @@ static void health_tell(struct sim_world *world, u32 node)
 		   world->now_ns < faults.until_ns[node];
 
 	disk->state = bad ? faults.kind[node] : MEMBER_DISK_WORKS;
-	event.health = (struct member_health){ disk->state, !bad, !faults.needed, faults.pinned };
+	event.health = (struct member_health){
+		disk->state, !bad, !faults.needed, faults.pinned, faults.provable,
+	};
 	if (disk->state == MEMBER_DISK_HANGS &&
 	    world->now_ns < faults.from_ns[node] + HUNG_AFTER * world->params.timeout_ns)
 		event.health.disk = MEMBER_DISK_WORKS;
@@ -132,6 +137,34 @@ static void any_begin(struct sim_world *world)
 	}
 }
 
+/* The proof is last words, a device, both or neither; without one the node stays. */
+static void partner_begin(struct sim_world *world)
+{
+	bool words = world->params.seed & 1, device = world->params.seed & 2;
+	u32 node = roll(world, 2);
+
+	begin(world, STAGE_JUDGE, SETTLED);
+	spoil(world, node);
+	world->params.gasp_ppm = words ? SIM_PPM : 0;
+	world->params.power.fail_ppm = device ? 0 : SIM_PPM;
+	faults.provable = words || device;
+	faults.goes = (struct core_member){ world->node[node].user.incarnation, node + 1 };
+	if (faults.provable)
+		world->check.healthy &= ~(1u << node);
+}
+
+/* A device switches the node on again, so it may be back as another incarnation. */
+static void partner_then(struct sim_world *world, u32 stage)
+{
+	const struct core_view *view = check_newest(world);
+
+	if (!faults.provable)
+		judge(world);
+	else if (core_view_holds(view, faults.goes.id, faults.goes.incarnation) ||
+		 !check_packages_of(world, 2 - faults.goes.id))
+		check_fail(world, RETIRE, "nothing is taken over in %s", sim_view_text(view));
+}
+
 /* The connections to the quorum server seem to stand. */
 static void no_arbiter_begin(struct sim_world *world)
 {
@@ -184,6 +217,10 @@ const struct scenario scenario_retire[] = {
 	{ "retire-alone", "the same without an arbiter", 0, false, 10, any_begin, NULL, then },
 	{ "retire-lun", "the same with two nodes and a lock LUN",
 	  2, SCENARIO_ARBITER | SCENARIO_SMART | SCENARIO_LUN, 10, any_begin, NULL, then },
+	{ "retire-partner", "one of two disks fails without an arbiter; the reset is the proof",
+	  2, SCENARIO_POWER, 10, partner_begin, NULL, partner_then },
+	{ "retire-partner-gates", "the same with isolation",
+	  2, SCENARIO_POWER | SCENARIO_ISOLATION, 10, partner_begin, NULL, partner_then },
 	{ "retire-no-arbiter", "one of two disks fails, and the quorum server is silent",
 	  2, true, 10, no_arbiter_begin, NULL, then },
 	{ "retire-pause", "all disks pause at about the same time",

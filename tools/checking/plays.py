@@ -25,6 +25,17 @@ def groups_of(play: pathlib.Path) -> list[str]:
     return line[1].split() if line else [DEFAULT_GROUP]
 
 
+def variants_of(play: pathlib.Path) -> dict[str, list[str]]:
+    """The steps by the name of their run.  A line such as "# each WORD: qs lun" gives one run for
+    each value, which takes the place of WORD."""
+    text = play.read_text(encoding="utf-8")
+    line = re.search(r"^# each ([A-Z-]+): *(\S.*)", text, re.M)
+    if not line:
+        return {play.name: steps_of(text)}
+    return {f"{play.name}-{value}": steps_of(text.replace(line[1], value))
+            for value in line[2].split()}
+
+
 def all_groups() -> list[str]:
     return sorted({group for play in every() for group in groups_of(play)})
 

@@ -163,7 +163,7 @@ static void install(void)
 		if (alive[n])
 			view.member[view.count++] = (struct core_member){
 				.id = (u16)n, .incarnation = pkg[n]->incarnation };
-	view.arbiter = setup->quorum_server && view.count % 2 == 0;
+	view.arbiter = setup->quorum_server && view.count % 2 == 0 ? CORE_ARBITER_POWER + 1 : 0;
 	view.coordinator = view.member[dice(view.count)].id;
 	view.hash = core_view_hash(&view);
 	each_node(n)

@@ -365,7 +365,7 @@ static void at_a_stop_of_cmcld_only_the_quorum_counts(void **state)
 {
 	for (int quorum = 0; quorum <= 1; quorum++) {
 		begin(2);
-		w.view.arbiter = quorum;
+		w.view.arbiter = quorum ? ARBITER_IDENTITY : 0;
 		conf->package[NEIGHBOUR].node_count = 1;
 		form();
 		assert_int_equal(ask(1, PKG_OP_DISABLE, "web", 0), PKG_DONE);

@@ -303,6 +303,44 @@ static bool resets_after(u16 nodes, u16 leader, enum pkg_roll_answer answer, u64
 	return w.node[1].toc;
 }
 
+/* Two members without an arbiter. Node 1, which is to go, gives @own, and its partner @other. */
+static bool partner_resets_after(u16 leader, enum pkg_roll_answer own, enum pkg_roll_answer other)
+{
+	two_packages(2);
+	w.leader = leader;
+	w.view.arbiter = CORE_ARBITER_POWER;
+	world_notice();
+	world_run(3 * WAIT_NS);
+	for (u16 id = 1; id <= 2; id++) {
+		pkg_roll_enable(w.node[id].pkg);
+		pkg_arbiter_set(w.node[id].pkg, false);
+		feed(id, &(struct pkg_event){ .type = PKG_TIMER });
+	}
+	service_exit(1, WEB, 1);
+	for (int step = 0; step < 400 && !w.node[1].toc; step++) {
+		u16 id = 1 + step % 2;
+		u64 number = pkg_roll_next(w.node[id].pkg);
+
+		if (number) {
+			pkg_roll_take(w.node[id].pkg, number, 1, own);
+			pkg_roll_take(w.node[id].pkg, number, 2, other);
+			feed(id, &(struct pkg_event){ .type = PKG_TIMER });
+		}
+		world_run(10 * MS);
+	}
+	assert_true(w.node[1].toc || status(WEB).node == 2);
+	return w.node[1].toc;
+}
+
+static void a_partner_needs_proof_of_the_reset(void **state)
+{
+	for (u16 leader = 1; leader <= 2; leader++) {
+		assert_true(partner_resets_after(leader, PKG_ROLL_ARBITER, PKG_ROLL_PRESENT));
+		assert_false(partner_resets_after(leader, PKG_ROLL_PRESENT, PKG_ROLL_ARBITER));
+		assert_false(partner_resets_after(leader, PKG_ROLL_ARBITER, PKG_ROLL_SILENT));
+	}
+}
+
 static void nor_without_fresh_answers(void **state)
 {
 	for (u16 leader = 1; leader <= 2; leader++) {
@@ -380,6 +418,7 @@ int main(void)
 		cmocka_unit_test(half_of_a_view_without_arbiter_is_not_reset),
 		cmocka_unit_test(nor_while_the_survivor_lacks_the_quorum_server),
 		cmocka_unit_test(nor_without_fresh_answers),
+		cmocka_unit_test(a_partner_needs_proof_of_the_reset),
 		cmocka_unit_test(two_of_three_at_once),
 		cmocka_unit_test(two_of_three_lose_cmsrvassistd),
 	};

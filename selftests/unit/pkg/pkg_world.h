@@ -27,6 +27,7 @@
 #define OPEN_MAX	32
 #define MS		CORE_NS_PER_MS
 #define WAIT_NS		(1100 * MS)	/* L' */
+#define ARBITER_IDENTITY	0xa5b1ULL
 
 void core_assert_failed(const char *file, int line, const char *what)
 {

@@ -47,7 +47,7 @@ WORLD void world_begin(u16 nodes, u32 seed)
 	w.seed = seed;
 	w.delay_ns = 3 * MS;
 	w.leader = 1;
-	w.view.arbiter = nodes % 2 == 0;
+	w.view.arbiter = nodes % 2 ? 0 : ARBITER_IDENTITY;
 	if (!conf)
 		conf = calloc(1, sizeof(*conf));
 	memset(&conf->cluster, 0, sizeof(conf->cluster));

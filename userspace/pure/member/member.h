@@ -219,6 +219,8 @@ bool member_fence_missed(const struct member *m);
 
 /* The partner that must be off before this member can go on alone (rule 32), or 0. */
 u16 member_power_awaits(const struct member *m);
+/* Does the partner report that it can use a fence device that has passed its drill? */
+bool member_power_partner_drilled(const struct member *m);
 /* Has the last request for that partner failed, so that the tie may stay open for long? */
 bool member_power_blocked(const struct member *m);
 

@@ -67,12 +67,14 @@ enum member_disk_state {
  * @written: a trial write has succeeded since the last event
  * @dispensable: at the coordinator: no package needs a member that cannot write
  * @pinned: something runs here that no halt of a package would end
+ * @provable: a partner would get proof of this node's reset (rule 33); only with a faulty @disk
  */
 struct member_health {
 	enum member_disk_state disk;
 	bool written;
 	bool dispensable;
 	bool pinned;
+	bool provable;
 };
 
 /**

@@ -64,6 +64,14 @@ struct member_heard {
 /* <0, 0, >0 */
 int member_ballot_compare(const struct member_ballot *a, const struct member_ballot *b);
 
+/**
+ * member_rest_goes_on - would @votes members of @view go on without the others (rule 33)?
+ * @arbiter: the view's arbiter would vote for them
+ * @proof: the member that goes can prove its end, by last words or by its fence device
+ */
+bool member_rest_goes_on(const struct core_view *view, unsigned int votes, bool arbiter,
+			 bool proof);
+
 /* An override begins an era at a multiple of this epoch (membership.rst, Nodes that are off). */
 #define MEMBER_ERA_EPOCHS	1000000ULL
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The roll call before a voluntary reset.  The view and the members' statuses may be seconds old,
- * so the members that would stay must answer now, and at exactly half write to the arbiter.
+ * so the members must answer now.  The membership judges their answers (membership.rst, rule 33).
  * The caller carries the question and the answers.
  */
 #ifndef PKG_ROLL_H
@@ -12,7 +12,11 @@
 enum pkg_roll_answer {
 	PKG_ROLL_SILENT,
 	PKG_ROLL_PRESENT,
-	PKG_ROLL_ARBITER,	/* and the view's arbiter has written for it since the question */
+	/*
+	 * And the view's arbiter has written for it since the question.  Of two members without an
+	 * arbiter: and the partner would get proof of its reset.
+	 */
+	PKG_ROLL_ARBITER,
 };
 
 enum pkg_quorum { PKG_QUORUM_LOST, PKG_QUORUM_ASKING, PKG_QUORUM_KEPT };

@@ -43,6 +43,8 @@ static const char *const reasons[MEMBER_REASON_COUNT] = {
 	[MEMBER_REASON_RETIRES] = "this node withdraws: it cannot write to /var/lib/tocsin",
 	[MEMBER_REASON_RETIREMENT_STUCK] =
 		"cannot write to /var/lib/tocsin, and a package could not be halted",
+	[MEMBER_REASON_RETIRES_BY_RESET] =
+		"cannot write to /var/lib/tocsin, and its partner needs proof",
 	[MEMBER_REASON_STARTS_OVER] = "this node is not in the membership, restarting",
 	[MEMBER_REASON_TIE_FAVOURED] = "tie, this half runs more packages and asks first",
 	[MEMBER_REASON_TIE_YIELDS] = "tie, the other half may ask first",

@@ -37,6 +37,14 @@ bool member_quorum(const struct core_view *former, unsigned int votes, bool arbi
 	return votes >= former->count / 2u + 1;
 }
 
+bool member_rest_goes_on(const struct core_view *view, unsigned int votes, bool arbiter,
+			 bool proof)
+{
+	if (core_view_by_power(view) && votes == 1)
+		return proof;
+	return member_quorum(view, votes, arbiter);
+}
+
 u64 member_all(const struct core_view *former)
 {
 	return former->count == 64 ? ~0ULL : (1ULL << former->count) - 1;

@@ -50,6 +50,11 @@ u16 member_power_awaits(const struct member *m)
 	return peer && m->power.lost && !member_power_dead(m) ? peer->id : 0;
 }
 
+bool member_power_partner_drilled(const struct member *m)
+{
+	return partner_peer(m) && partner_peer(m)->report.switch_ms;
+}
+
 bool member_power_blocked(const struct member *m)
 {
 	return member_power_awaits(m) && partner_peer(m)->power.failed == m->power.lost;

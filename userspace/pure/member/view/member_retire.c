@@ -81,8 +81,9 @@ bool member_retire_affordable(struct member *m)
 
 	if (m->leaving || member_link_lost(m) || member_sessions_broken(m))
 		return false;
-	return member_quorum(&m->installed, votes,
-			     2 * votes == m->installed.count && arbiter_would_vote(m));
+	/* Only the member that goes knows whether it can prove its end. */
+	return member_rest_goes_on(&m->installed, votes,
+				   2 * votes == m->installed.count && arbiter_would_vote(m), true);
 }
 
 /* Disks that pause together neither stop nor resume at the same moment. */
@@ -114,7 +115,8 @@ static bool has_consent(struct member *m)
 {
 	u64 others = writers(m);
 
-	return member_quorum(&m->installed, member_bits(others), true) &&
+	return member_rest_goes_on(&m->installed, member_bits(others), true,
+				   m->retire.health.provable) &&
 	       !(others & ~member_noted(m, CORE_HB_CONSENT));
 }
 
@@ -132,6 +134,15 @@ static bool halts_hang(const struct member *m)
 	       m->now_ns >= m->outage.going_ns + HUNG_HALT_PERIODS * m->config.disk_ns;
 }
 
+/* Ends the withdrawal. A partner takes over only with proof, which a disarmed node cannot give. */
+static void finish(struct member *m)
+{
+	if (core_view_by_power(&m->installed) && m->outage.load == MEMBER_LOAD_NONE)
+		member_toc(m, MEMBER_REASON_RETIRES_BY_RESET, 0, 0);
+	else
+		member_withdrawal_finish(m, MEMBER_REASON_RETIREMENT_STUCK);
+}
+
 bool member_retire_follow(struct member *m)
 {
 	const struct member_outage *o = &m->outage;
@@ -144,7 +155,7 @@ bool member_retire_follow(struct member *m)
 		member_withdrawal_begin(m, MEMBER_REASON_RETIRES, writers(m));
 	} else if (m->call == MEMBER_KERNEL_NONE &&
 		   (o->load != MEMBER_LOAD_BUSY || halts_hang(m))) {
-		member_withdrawal_finish(m, MEMBER_REASON_RETIREMENT_STUCK);
+		finish(m);
 	}
 	return true;
 }

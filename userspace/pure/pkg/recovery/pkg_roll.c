@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include <member/member_value.h>
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
@@ -61,7 +62,7 @@ static enum pkg_roll_answer expected_of(const struct pkg *pkg, const struct core
 /* @answers: NULL if all answer as expected. */
 static bool quorum_stays(const struct pkg *pkg, u16 node, const u8 *answers)
 {
-	bool arbiter = pkg->view.arbiter;
+	bool arbiter = true, proof = !answers || answers[node] == PKG_ROLL_ARBITER;
 	u16 stay = 0;
 
 	for (u16 i = 0; i < pkg->view.count; i++) {
@@ -75,7 +76,7 @@ static bool quorum_stays(const struct pkg *pkg, u16 node, const u8 *answers)
 		stay++;
 		arbiter = arbiter && answer == PKG_ROLL_ARBITER;
 	}
-	return 2 * stay > pkg->view.count || (2 * stay == pkg->view.count && arbiter);
+	return pkg->view.count && member_rest_goes_on(&pkg->view, stay, arbiter, proof);
 }
 
 enum pkg_quorum pkg_quorum_without(struct pkg *pkg, u16 node)

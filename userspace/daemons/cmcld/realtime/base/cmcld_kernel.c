@@ -336,6 +336,22 @@ u64 cmcld_kernel_heard_ns(struct cmcld_kernel *kernel, u16 id)
 	return answered(kernel, nl_peer_get(asking(kernel), id, &peer)) ? 0 : peer.info.heard_ns;
 }
 
+bool cmcld_kernel_has_words(struct cmcld_kernel *kernel, u16 id)
+{
+	struct nl_peer peer;
+
+	if (answered(kernel, nl_peer_get(asking(kernel), id, &peer)))
+		return false;
+	for (u8 i = 0; i < peer.info.paths; i++) {
+		const struct nl_path *path = &peer.path[i];
+
+		if (path->info.state == CORE_PATH_UP &&
+		    (path->words == CORE_WORDS_RESET || path->words == CORE_WORDS_PANIC))
+			return true;
+	}
+	return false;
+}
+
 void cmcld_kernel_acknowledge(struct cmcld_kernel *kernel, const struct core_member *peer)
 {
 	int err = answered(kernel, nl_acknowledge(asking(kernel), peer->id,

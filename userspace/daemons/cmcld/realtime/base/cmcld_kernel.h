@@ -60,6 +60,8 @@ int cmcld_kernel_resign(struct cmcld_kernel *kernel);
 int cmcld_kernel_status(struct cmcld_kernel *kernel, struct nl_status *status);
 /* The time of the newest heartbeat from node @id; 0: not known. */
 u64 cmcld_kernel_heard_ns(struct cmcld_kernel *kernel, u16 id);
+/* Would a reset send last words to node @id, on a path that is up? */
+bool cmcld_kernel_has_words(struct cmcld_kernel *kernel, u16 id);
 
 /* As the core_ functions of the same names (kmod/core/core.h). */
 void cmcld_kernel_acknowledge(struct cmcld_kernel *kernel, const struct core_member *peer);

@@ -11,6 +11,7 @@
 #include "cmcld_member.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
+#include "cmcld_roll.h"
 
 #define LOOK_NS		(500 * BASE_NS_PER_MS)
 /* A change of members that takes this much longer than MEMBER_TIMEOUT is stuck. */
@@ -118,6 +119,7 @@ static void on_timer(void *arg, u64 now_ns)
 	if (health->error)
 		event.health.disk = health->error == -ETIME ? MEMBER_DISK_HANGS : MEMBER_DISK_FAILS;
 	event.health.written = health->trials != trials;
+	event.health.provable = health->error && cmcld_roll_provable(cmcld);
 	packages_weigh(cmcld, &event.health);
 	cmcld_member_event(cmcld, &event);
 	changes_log(cmcld);

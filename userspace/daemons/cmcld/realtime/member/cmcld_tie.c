@@ -45,7 +45,6 @@ static void packages_tell(struct cmcld *cmcld)
 {
 	bool usable = cmcld->qs.state == NET_QS_UP && !cmcld->refusal;
 
-	/* Without an arbiter, each member answers for its fence devices when it is asked. */
 	pkg_arbiter_set(cmcld_pkg_library(cmcld), usable || !conf_arbiter_name(cmcld->conf));
 	cmcld_pkg_event(cmcld, &(struct pkg_event){ .type = PKG_TIMER });
 }

@@ -559,7 +559,7 @@ int cmcld_pkg_create(struct cmcld *cmcld)
 				CMCLD_TABLE_PACKAGES);
 	pkg_init(packages->pkg, cmcld->self, cmcld->incarnation, wait_ns);
 	pkg_configure(packages->pkg, cmcld->conf);
-	pkg_arbiter_set(packages->pkg, false);
+	pkg_arbiter_set(packages->pkg, !conf_arbiter_name(cmcld->conf));
 	pkg_ready_expect(packages->pkg);
 	packages->timer = cmcld_loop_timer_add(cmcld->loop, on_timer, cmcld);
 	return packages->timer < 0 ? packages->timer : 0;

@@ -8,7 +8,6 @@
 
 #include "cmcld_member.h"
 #include "cmcld_pkg.h"
-#include "cmcld_power.h"
 
 /* A message has QUESTION or an enum pkg_roll_answer, then the number of the roll call. */
 #define QUESTION	0
@@ -37,6 +36,19 @@ static void answer_give(struct cmcld *cmcld, u16 to, enum pkg_roll_answer answer
 		message_send(cmcld, to, answer, number);
 }
 
+bool cmcld_roll_provable(struct cmcld *cmcld)
+{
+	const struct core_view *view = cmcld_member_view(cmcld);
+
+	if (!view || !core_view_by_power(view))
+		return false;
+	if (conf_node_by_id(cmcld->conf, cmcld->self)->fence_count &&
+	    member_power_partner_drilled(cmcld_member_library(cmcld)))
+		return true;
+	return cmcld_kernel_has_words(cmcld->kernel,
+				      view->member[view->member[0].id == cmcld->self].id);
+}
+
 static void question_take(struct cmcld *cmcld, u16 from, u64 number)
 {
 	const struct core_view *view = cmcld_member_view(cmcld);
@@ -45,8 +57,7 @@ static void question_take(struct cmcld *cmcld, u16 from, u64 number)
 		return;
 	cmcld->rolls[from] = (struct cmcld_roll){ .number = number };
 	answer_give(cmcld, from, PKG_ROLL_PRESENT);
-	if (core_view_by_power(view) &&
-	    cmcld_power_works(cmcld, view->member[view->member[0].id == cmcld->self].id))
+	if (cmcld_roll_provable(cmcld))
 		answer_give(cmcld, from, PKG_ROLL_ARBITER);
 	if (!core_view_arbiter(view) || view->count % 2)
 		return;

@@ -9,6 +9,8 @@
 int cmcld_roll_create(struct cmcld *cmcld);
 void cmcld_roll_destroy(struct cmcld *cmcld);
 
+/* Is this one of two members without an arbiter, and would the other get proof of its reset? */
+bool cmcld_roll_provable(struct cmcld *cmcld);
 /* Sends the roll call that the package manager's last step has begun, if any. */
 void cmcld_roll_send(struct cmcld *cmcld);
 void cmcld_roll_message(struct cmcld *cmcld, u16 peer, const void *data, size_t size);

@@ -263,16 +263,6 @@ void cmcld_power_request(struct cmcld *cmcld, const struct cmcld_request *reques
 	cmcld_tell(cmcld, CMCLD_TELL_REPLY, 0, &reply, sizeof(reply));
 }
 
-bool cmcld_power_works(const struct cmcld *cmcld, u16 id)
-{
-	const struct cmcld_target *target = target_find(cmcld, id);
-
-	for (u8 i = 0; target && i < CONF_FENCE_DEVICES_MAX; i++)
-		if (target->device[i].status.state == CMCLD_DEVICE_UP)
-			return true;
-	return false;
-}
-
 void cmcld_power_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 {
 	const struct conf_cluster *cluster = &cmcld->conf->cluster;

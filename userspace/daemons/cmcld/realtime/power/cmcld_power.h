@@ -20,8 +20,6 @@ void cmcld_power_off(struct cmcld *cmcld, const struct member_request *request);
 /* CMCLD_OP_POWERED_OFF */
 void cmcld_power_request(struct cmcld *cmcld, const struct cmcld_request *request);
 
-/* Has a device of this node passed its last check? */
-bool cmcld_power_works(const struct cmcld *cmcld, u16 id);
 void cmcld_power_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot);
 
 #endif
