@@ -43,6 +43,7 @@ class Downs:
         self.panics = []        # (time, name)
         self.recoveries = []    # (time, name, package): only a failed stop can account for these
         self.unsteady = -math.inf   # when a node was last told something that may end its wait
+        self.called_off = set()     # running nodes of which a device has said "off"
         self._read = {}
 
     def now(self):
@@ -87,7 +88,7 @@ class Downs:
             match = FOR_PACKAGE.search(text)
             if match and not any(self._accounts(*case, recovery=False) for case in cases):
                 self.recoveries.append((when, name, match[1]))
-            if not any(self._accounts(*case) for case in cases):
+            if not (any(self._accounts(*case) for case in cases) or self._yields(name, when)):
                 return f"{name} went down at {when:.1f} s: {text[text.index(PANIC):]}"
             self.end(f"node {name} .*")
         return None
@@ -107,6 +108,15 @@ class Downs:
         return fell or self.lasting_at(f"drill {name}", when) or any(
             self._accounts(view, name, then) for then in moments
             for view in self._views(asker, then) if name in view)
+
+    def _yields(self, name, when):
+        """After false answers two nodes have gone on without each other, and the other stays."""
+        def lacks(node, other):
+            return any(other not in members for _, members in self.installed(node, when)[-1:])
+
+        fallen = {node for then, node in self.panics if then > when - self.echo_s}
+        return name in self.called_off and any(
+            lacks(name, other) and lacks(other, name) for other in self.called_off - fallen)
 
     def _moments(self, name, when):
         """An isolated node learns that its quorum is gone for good only when the others boot."""

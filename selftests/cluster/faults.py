@@ -192,6 +192,8 @@ class Faults:
             if how != "mend":
                 self.downs.stage(tag, SERVER if how in ("slow", "late", "says-off") else [],
                                  lasts=True)
+            if how == "says-off":
+                self.downs.called_off.add(name)
             self.world.devices.spoil(name, kind, how, float(seconds) * self.world.slow)
 
     @staticmethod

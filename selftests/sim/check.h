@@ -46,6 +46,7 @@ enum check_stage {
  * @survivors: bit mask of nodes of which one must stay a member that can serve
  * @stage, @stage_ns: of the liveness part
  * @lost: bit mask of the nodes switched off in CHECK_LOSS
+ * @forked: a story has caused two histories, so what holds for one history is not checked
  */
 struct check {
 	const char *property;
@@ -56,6 +57,7 @@ struct check {
 	u64 stage_ns;
 	u64 together_ns;
 	u32 lost;
+	bool forked;
 	struct check_owner owner[SIM_NODES_MAX][SIM_PACKAGES_MAX];
 	struct check_safe safe[SIM_NODES_MAX];
 	struct check_chain *chain;

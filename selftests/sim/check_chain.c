@@ -151,6 +151,8 @@ static void decided(struct sim_world *world, u32 end, const struct core_view *vi
 {
 	struct link *link = link_get(world, view->epoch);
 
+	if (world->check.forked)
+		return;
 	if (!link->view.count) {
 		link->view = *view;
 		world->check.views++;
@@ -399,6 +401,8 @@ static void arbiter_answered(struct sim_world *world, const struct member_arbite
 
 void check_message(struct sim_world *world, u32 from, u32 to, const struct member_message *message)
 {
+	if (world->check.forked)
+		return;
 	switch (message->type) {
 	case MEMBER_MESSAGE_PREPARE:
 		commit_seen(world, from, &message->prepare.commit);

@@ -9,7 +9,7 @@ static void one_holder(struct sim_world *world, u32 node, u32 thing)
 {
 	u32 other;
 
-	if (sim_gates_block(world, node))
+	if (sim_gates_block(world, node) || world->check.forked)
 		return;
 	for (other = 0; other < world->params.nodes; other++)
 		if (other != node && world->check.holds[other][thing] &&

@@ -56,7 +56,7 @@ static void one_owner(struct sim_world *world, u32 node, u32 package)
 {
 	u32 other;
 
-	if (sim_mix_is_multi(world, package) || sim_gates_block(world, node))
+	if (sim_mix_is_multi(world, package) || sim_gates_block(world, node) || world->check.forked)
 		return;
 	for (other = 0; other < world->params.nodes; other++)
 		if (other != node && world->check.owner[other][package].incarnation &&
@@ -175,6 +175,8 @@ void check_safe(struct sim_world *world, u32 node, const struct core_member *mem
 	u64 epoch = view ? view->epoch : 0;
 
 	core_assert(other < world->params.nodes);
+	if (world->check.forked)
+		return;
 	world->check.safes++;
 	sim_trace(world, node, "safe", "n%u.%02x", member->id, (u32)(member->incarnation & 0xff));
 	sim_power_check_safe(world, member);

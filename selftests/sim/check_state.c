@@ -229,6 +229,8 @@ void check_committed(struct sim_world *world, u32 node, const struct member_reco
 	const struct core_view *view = sim_user_view(world, node);
 	u64 line;
 
+	if (world->check.forked)
+		return;
 	if (!view)
 		check_fail(world, ORDER, "n%u commits update %u without a view", node + 1,
 			   (u32)record->sequence);
@@ -255,6 +257,8 @@ void check_loaded(struct sim_world *world, u32 node, u64 number)
 	unsigned int i;
 	u64 line;
 
+	if (world->check.forked)
+		return;
 	if (!view)
 		check_fail(world, ORDER, "n%u loads state %u without a view", node + 1,
 			   (u32)number);

@@ -25,6 +25,7 @@ static const struct scenario *const tables[] = {
 	scenario_guests,
 	scenario_power,
 	scenario_fence,
+	scenario_rival,
 };
 
 static struct story the_story;

@@ -103,5 +103,6 @@ extern const struct scenario scenario_pauses[];
 extern const struct scenario scenario_guests[];
 extern const struct scenario scenario_power[];
 extern const struct scenario scenario_fence[];
+extern const struct scenario scenario_rival[];
 
 #endif

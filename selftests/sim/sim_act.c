@@ -249,6 +249,9 @@ static void act_report(struct sim_world *world, u32 node, const struct member_ac
 	sim_trace(world, node, "report", "%s node %u a %llx b %llx",
 		  member_reason_name(action->report.reason), action->report.node,
 		  (unsigned long long)action->report.a, (unsigned long long)action->report.b);
+	if (action->report.reason == MEMBER_REASON_RIVAL && !world->check.forked)
+		check_fail(world, "one history has no rivals", "n%u takes n%u for one", node + 1,
+			   action->report.node);
 }
 
 /* cmcld takes no part until it can write. */

@@ -78,6 +78,7 @@ const EVENTS = {
 	"watchdog-has-reset": (f, node) => `${node} was reset by its hardware watchdog`,
 	"no-quorum": (f, node) => `${node} has no quorum: ${f.votes} of ${f.members} members`,
 	"evicted": (f, node) => `${node} learns that it was evicted`,
+	"split-brain": (f, node) => `${node} finds that ${f.peer} has run as a cluster of its own`,
 	"lease-at-risk": (f, node) => `${node} is about to be reset: its ${f.lease} lease expires`,
 	"service-exit": (f, node) => `a service of ${f.package} has ended on ${node}`,
 	"service-restart": (f, node) => `a service of ${f.package} is started again on ${node}`,

@@ -3,6 +3,7 @@
 #include "incident_nodes.h"
 
 #include <incident/incident_archive.h>
+#include <incident/incident_fold.h>
 
 static void exchange(void)
 {
@@ -62,6 +63,7 @@ static json_t *everything_told(const json_t *record)
 static void archive_tells_the_same(const json_t *record)
 {
 	json_auto_t *expected = everything_told(record), *copy = json_deep_copy(record);
+	json_auto_t *splits = incident_splits(json_object_get(record, "views"));
 	const json_t *one;
 	size_t at;
 
@@ -70,7 +72,8 @@ static void archive_tells_the_same(const json_t *record)
 			json_auto_t *told = NULL;
 
 			incident_archive_advance(copy, (struct position){ at + 1, k }, 1000);
-			assert_int_equal(incident_horizon(copy).views, at + 1);
+			assert_int_equal(incident_horizon(copy).views,
+					 at + !incident_is_given_up(splits, one));
 			told = everything_told(copy);
 			assert_true(json_equal(told, expected));
 		}
@@ -376,6 +379,49 @@ static void only_the_announced_fault_is_a_drill(void **unused)
 	archive_tells_the_same(node[2].record);
 }
 
+/* n3 is gone. n1 and n2 exclude each other, and the side of @stays then evicts the other. */
+static void split_is_told(int stays)
+{
+	const char winner[] = { (char)('0' + stays), 0 }, loser[] = { (char)('3' - stays), 0 };
+	const json_t *all, *last;
+
+	lose("12", 3);
+	now_us += 10 * S;
+	epoch++;
+	for (int n = 1; n <= 2; n++) {
+		const char who[] = { (char)('0' + n), 0 };
+
+		say(who, "peer-silent peer=n%d incarnation=s%d age_ns=1000000000", 3 - n, n);
+		say(who, "view-installed epoch=%d hash=side%d members=n%d", epoch, n, n);
+		say(who, "excluded peer=n%d incarnation=s%d clean=0 wait_ns=0", 3 - n, n);
+	}
+	start("2", "p", 2, 2, PKG_WHY_NODE_LOST);
+	now_us += 20 * S;
+	view(winner, false);
+	boot(loser, now_us, 0);
+	view("12", false);
+	exchange();
+	for (int n = 1; n <= 2; n++) {
+		all = incidents_of(n, 0);
+		last = json_array_get(all, 1);
+		assert_int_equal(json_array_size(all), 2);
+		assert_string_equal(base_json_text(last, "headline"),
+				    stays == 1 ? "Node n2 ran as a cluster of its own." :
+						 "Node n1 ran as a cluster of its own.");
+		archive_tells_the_same(node[n].record);
+	}
+}
+
+static void first_side_of_a_split_stays(void **unused)
+{
+	split_is_told(1);
+}
+
+static void second_side_of_a_split_stays(void **unused)
+{
+	split_is_told(2);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -388,7 +434,8 @@ int main(void)
 		TEST(members_at_a_join_are_unfetched_until_a_fetch),
 		TEST(replica_fails_below_primary), TEST(only_the_last_node_saw_the_halt),
 		TEST(halted_in_its_first_start), TEST(only_the_announced_fault_is_a_drill),
-		TEST(last_view_dies_with_its_nodes),
+		TEST(last_view_dies_with_its_nodes), TEST(first_side_of_a_split_stays),
+		TEST(second_side_of_a_split_stays),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

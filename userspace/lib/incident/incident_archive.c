@@ -26,11 +26,25 @@ static s64 serial_until(const json_t *record, struct position horizon)
 	return serial;
 }
 
+/* Return: @horizon, or the end of an earlier view if its view is of a side that was given up. */
+static struct position last_read(const json_t *views, struct position horizon)
+{
+	json_auto_t *splits = incident_splits(views);
+
+	while (incident_is_given_up(splits, json_array_get(views, horizon.views - 1))) {
+		horizon.views--;
+		horizon.facts = json_array_size(
+			json_object_get(json_array_get(views, horizon.views - 1), "facts"));
+	}
+	return horizon;
+}
+
 void incident_archive_advance(json_t *record, struct position horizon, size_t room)
 {
 	json_t *archive, *tallies;
 	struct fold fold;
 
+	horizon = last_read(json_object_get(record, "views"), horizon);
 	incident_fold_until(&fold, record, horizon);
 	incident_choose(&fold, room);
 	tallies = json_is_object(fold.tallies) ? json_deep_copy(fold.tallies) : json_object();

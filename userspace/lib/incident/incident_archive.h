@@ -13,7 +13,10 @@
 
 #include "incident_fact.h"
 
-/* Moves the horizon forward. @room: for the facts of settled incidents, and also for tallies */
+/*
+ * Moves the horizon forward, but not into a view of a side that was given up in a split.
+ * @room: for the facts of settled incidents, and also for tallies
+ */
 void incident_archive_advance(json_t *record, struct position horizon, size_t room);
 
 #endif

@@ -219,9 +219,12 @@ void incident_fold_until(struct fold *fold, const json_t *record, struct positio
 	size_t i, k;
 
 	*fold = (struct fold){ .now.era = 1, .index = json_object(), .excluded = json_object() };
+	fold->splits = incident_splits(json_object_get(record, "views"));
 	if (horizon.views)
 		archive_read(fold, record, horizon);
 	json_array_foreach(json_object_get(record, "views"), i, view) {
+		if (incident_is_given_up(fold->splits, view))
+			continue;
 		if (i >= horizon.views && i < end.views)
 			view_read(fold, view);
 		json_array_foreach(json_object_get(view, "facts"), k, fact)
@@ -244,6 +247,7 @@ void incident_fold_free(struct fold *fold)
 		json_decref(incident->nodes);
 	json_decref(fold->index);
 	json_decref(fold->excluded);
+	json_decref(fold->splits);
 	while (fold->memory) {
 		void **block = fold->memory;
 

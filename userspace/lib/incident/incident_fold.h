@@ -30,6 +30,7 @@ struct moment {
  * @away: until @end its nodes did not serve; @begin is earlier if an outage is
  * @exclusion: the fact about its lost node
  * @elsewhere: an outage of another incident was on that node
+ * @split: that node had gone on as a cluster of its own
  * @vague: @begin is only when it was noticed
  * @number: grows with each incident and outage
  * @repeats, @settled, @dropped: set by incident_choose()
@@ -43,7 +44,7 @@ struct incident {
 	struct moment begin, away, end;
 	struct outage *outages;
 	const json_t *exclusion;
-	bool elsewhere, vague, drill;
+	bool elsewhere, split, vague, drill;
 	bool repeats, settled, dropped;
 };
 
@@ -115,6 +116,7 @@ struct witness {
  * @tallies: of the archive; they count @tallied incidents
  * @complete_us: the time of the last fact that was not old
  * @gap_begin_us, @gap_end_us: incidents may be missing between these times
+ * @splits: see incident_splits()
  */
 struct fold {
 	const json_t *view, *fact, *tallies;
@@ -125,7 +127,7 @@ struct fold {
 	struct unit *units;
 	struct witness *witnesses;
 	struct drill_mark *marks;
-	json_t *index, *excluded;
+	json_t *index, *excluded, *splits;
 	void *memory;
 };
 
@@ -175,6 +177,15 @@ void incident_node_frozen(struct fold *fold, struct witness *node, bool over);
  * @trimmed: the facts that would tell how it had ended are gone
  */
 void incident_cluster_formed(struct fold *fold, bool gap, bool trimmed);
+
+/* ---- incident_split.c ---- */
+
+/*
+ * Return: a new object with hashes of views: true for each view of a side that was given up, and
+ * false for the first view of the side that has stayed.
+ */
+json_t *incident_splits(const json_t *views);
+bool incident_is_given_up(const json_t *splits, const json_t *view);
 
 /* ---- incident_words.c ---- */
 

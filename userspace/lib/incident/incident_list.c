@@ -332,6 +332,8 @@ static json_t *case_json(const struct incident *incident, const struct outage *o
 				  length_json(incident->away, incident->end, incident->vague));
 	json_t *package = outage ? outage_json(outage) : NULL;
 
+	if (incident->split)
+		json_object_set_new(found, "split", json_true());
 	json_object_set_new(found, "over_us", time_json(incident->end));
 	json_object_set_new(found, "exclusion", json_deep_copy(incident->exclusion));
 	if (!outage)

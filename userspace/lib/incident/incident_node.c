@@ -89,6 +89,7 @@ void incident_node_excluded(struct fold *fold)
 	if (fact_has(fact, "clean", "0") && !fact_has(fact, "asked", "1")) {
 		loss = loss ?: incident_open(fold, CAUSE_NODE_LOST, down);
 		loss->exclusion = fact;
+		loss->split = json_object_get(fold->splits, base_json_text(fold->view, "hash"));
 		loss->vague = !json_object_get(fact, "lead_us") && !node->frozen.era;
 		incident_node_add(loss, node->name);
 		for (struct unit *unit = fold->units; unit; unit = unit->next)

@@ -28,7 +28,8 @@ static const struct field incident_fields[] = {
 	FIELD(incident, away, MOMENT), FIELD(incident, end, MOMENT),
 	FIELD(incident, exclusion, FACT), FIELD(incident, elsewhere, FLAG),
 	FIELD(incident, vague, FLAG), FIELD(incident, drill, FLAG),
-	FIELD(incident, repeats, FLAG), FIELD(incident, settled, FLAG), { }
+	FIELD(incident, repeats, FLAG), FIELD(incident, settled, FLAG),
+	FIELD(incident, split, FLAG), { }
 };
 
 static const struct field outage_fields[] = {

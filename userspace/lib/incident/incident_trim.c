@@ -117,5 +117,5 @@ void incident_trim(json_t *record)
 	if (!position_is_before(incident_horizon(record), horizon))
 		return;
 	incident_archive_advance(record, horizon, most / 2);
-	retire_until(views, horizon);
+	retire_until(views, incident_horizon(record));
 }

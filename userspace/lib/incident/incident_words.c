@@ -151,7 +151,8 @@ static json_t *cause_headline(const struct incident *incident)
 	names_of(incident->nodes, names);
 	switch (incident->cause) {
 	case CAUSE_NODE_LOST:
-		return utf8_sprintf("Node %s was lost.", names);
+		return utf8_sprintf("Node %s %s.", names,
+				    incident->split ? "ran as a cluster of its own" : "was lost");
 	case CAUSE_NODE_HALT:
 		return utf8_sprintf("Node %s was asked to halt.", names);
 	case CAUSE_CLUSTER_HALT:

@@ -89,6 +89,13 @@ static const struct event_kind event_kinds[] = {
 	  "The other nodes received no heartbeats from this node for too long and formed a "
 	  "membership without it, although it was still running. It resets itself.",
 	  "Look for a network failure, an overloaded host or a paused virtual machine.", NULL },
+	{ "split-brain", "cc32ffca6c3948d2a4cfa0f5e7eff46d", LOG_CRIT,
+	  "peer, incarnation, epoch",
+	  "@TOCSIN_NODE@ and @TOCSIN_PEER@ have run as two clusters",
+	  "Each side had taken the other for switched off, so packages may have run twice. The "
+	  "sides hear each other again, and one of them is reset.",
+	  "Check the packages' data. Find out which fence device, lock LUN or use of "
+	  "--powered-off let both sides go on.", NULL },
 	{ "isolated", "ad6777b629d24c6fb0038e44589c5e9d", LOG_CRIT,
 	  "mode, timeout_ns",
 	  "@TOCSIN_NODE@ has no quorum, and waits for it",

@@ -2,6 +2,7 @@
 /* The answer, before any evidence: what is the matter, and how long was it out of service? */
 #include "story_fence.h"
 #include "story_recovery.h"
+#include "story_split.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -168,7 +169,9 @@ static void headline(struct story_case *c)
 {
 	char text[1000];
 
-	if (!c->package)
+	if (!c->package && story_split_happened(c))
+		snprintf(text, sizeof(text), "Node %s was taken for lost.", c->lost);
+	else if (!c->package)
 		snprintf(text, sizeof(text), "Node %s was lost.%s", c->lost,
 			 base_json_flag(c->found, "elsewhere") ? "" : " No package ran on it.");
 	else if (!strcmp(c->last->state, "running"))
@@ -238,7 +241,7 @@ void story_outage(struct story_case *c)
 
 	if (!outage)
 		return;
-	if (say_migrated(c))
+	if (story_split_happened(c) || say_migrated(c))
 		return say_others(c);
 	story_span(story_sane(json_integer_value(outage)), span);
 	if (json_is_integer(outage) && *instance)

@@ -2,6 +2,7 @@
 /* Why it happened: what is recorded ("seen"), and apart from it what that may mean ("guess"). */
 #include "story_fence.h"
 #include "story_recovery.h"
+#include "story_split.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -501,8 +502,12 @@ void story_cause(struct story_case *c)
 			story_say(c, "seen", "%s on %s: %s.", c->package, c->lost, c->first->text);
 		story_recovery_say(c);
 	}
-	if (c->lost)
+	if (story_split_happened(c)) {
+		say_others(c);
+		story_split_say(c);
+	} else if (c->lost) {
 		lost_cause(c);
+	}
 	story_isolation_say(c);
 	if (!c->package)
 		return;

@@ -24,6 +24,7 @@ static const struct {
 	{ "quorum-answered", "quorum server's answer: {answer}" },
 	{ "no-quorum", "has no quorum: {votes} of {members} members answer" },
 	{ "evicted", "learns from {peer} that it was evicted" },
+	{ "split-brain", "finds that {peer} has run as a cluster of its own" },
 	{ "lease-at-risk", "its {lease} lease expires in {left_ns}" },
 	{ "isolated", "is isolated, and waits for a quorum" },
 	{ "isolation-over", "has a quorum again after {outage_ns}" },

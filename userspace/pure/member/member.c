@@ -303,6 +303,7 @@ static u64 deadline(const struct member *m)
 	if (m->left || m->dead)
 		return MEMBER_NEVER;
 	at = member_earlier(at, member_peer_deadline(m));
+	at = member_earlier(at, member_rival_deadline(m));
 	at = member_earlier(at, member_join_deadline(m));
 	at = member_earlier(at, member_form_deadline(m));
 	at = member_earlier(at, member_leave_deadline(m));

@@ -99,6 +99,7 @@ enum member_reason {
 	MEMBER_REASON_FORGIVES,		/* node; a: wait in ns */
 	MEMBER_REASON_POWER_YIELDS,	/* node may switch this one off first; a: wait in ns */
 	MEMBER_REASON_RETIRES_BY_RESET,
+	MEMBER_REASON_RIVAL,		/* node; a: its epoch, b: its incarnation */
 	MEMBER_REASON_COUNT
 };
 

@@ -59,6 +59,7 @@ struct member {
 	u64 heard_next_ns;
 	u8 heard_repeat;
 	u64 behind_next_ns;
+	u64 rival_ns;			/* since when another view of this epoch is heard */
 	struct member_grace grace;
 	struct member_outage outage;
 	struct member_retire retire;

@@ -50,6 +50,7 @@ static const char *const reasons[MEMBER_REASON_COUNT] = {
 	[MEMBER_REASON_TIE_YIELDS] = "tie, the other half may ask first",
 	[MEMBER_REASON_FORGIVES] = "waiting for the return of a silent member",
 	[MEMBER_REASON_POWER_YIELDS] = "tie, the other node may switch this one off first",
+	[MEMBER_REASON_RIVAL] = "has run as a cluster of its own",
 	[MEMBER_REASON_AWAITS_RETURN] = "the quorum is back, waiting for the missing members",
 	[MEMBER_REASON_TIE_LOST] = "isolated, and the other half has won the tie",
 	[MEMBER_REASON_QUORUM_GONE] = "isolated, and the remaining members cannot regain a quorum",

@@ -40,6 +40,7 @@ void member_gasp_take(struct member *m, const struct member_event *event)
 	if (!peer || !incarnation || peer->last.incarnation == incarnation)
 		return;
 	last_words_keep(m, peer, event);
+	member_rival_note(m, peer, incarnation, event->gasp.installed_epoch);
 	if (core_view_holds(&m->installed, peer->id, incarnation))
 		member_report(m, MEMBER_REASON_PEER_GASPED, peer->id,
 			      event->gasp.installed_epoch, 0);

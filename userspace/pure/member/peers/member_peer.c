@@ -161,6 +161,7 @@ void member_peer_heard(struct member *m, const struct member_event *event)
 		return;
 	peer_changed(m, peer, event);
 	peer->installed_epoch = event->peer.installed_epoch;
+	member_rival_note(m, peer, peer->incarnation, peer->installed_epoch);
 	peer->frontier = event->peer.frontier;
 	peer->flags = event->peer.flags;
 	if (event->peer.notes & ~peer->notes & CORE_HB_NO_DISK) {

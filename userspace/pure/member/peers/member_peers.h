@@ -43,6 +43,12 @@ struct member_switch {
 	u64 off, off_ns;
 };
 
+/* This node's view of @epoch was the first without @incarnation (rule 34). */
+struct member_out {
+	u64 incarnation;
+	u64 epoch;
+};
+
 /**
  * struct member_peer - what is known of another configured node
  * @report: whom it said last that it hears, under @report_incarnation
@@ -55,6 +61,7 @@ struct member_switch {
  * @origin: by the last message, which was of @origin_incarnation
  * @conflict_ns: since when its messages have shown a conflict; 0: the last one did not
  * @join_at_ns, @leave_at_ns: when it last asked to join or leave; 0: never
+ * @rival: the incarnation that has been reported as a member of another history
  */
 struct member_peer {
 	u64 incarnation;
@@ -85,6 +92,8 @@ struct member_peer {
 	u64 join_held;
 	u64 leave_at_ns;
 	u64 leave_incarnation;
+	u64 rival;
+	struct member_out out;
 	struct member_last_words last;
 	struct member_switch power;
 };
@@ -112,6 +121,15 @@ void member_gasp_take(struct member *m, const struct member_event *event);
 void member_gasps_count(struct member *m);
 /* When that incarnation is silent by its own last words; MEMBER_NEVER: not known. */
 u64 member_gasp_safe_ns(const struct member *m, u16 id, u64 incarnation);
+
+/* member_rival.c: rule 34 */
+/* A view has taken the place of @former. */
+void member_rival_excluded(struct member *m, const struct core_view *former);
+/* Reports @peer, once, if the view of @epoch that @incarnation has is of another history. */
+void member_rival_note(struct member *m, struct member_peer *peer, u64 incarnation, u64 epoch);
+/* Is it this side's turn to choose a newer view than its rivals have? */
+bool member_rival_due(struct member *m);
+u64 member_rival_deadline(const struct member *m);
 
 /* member_change.c: when to propose */
 /* A member is silent, or two members do not hear each other. */

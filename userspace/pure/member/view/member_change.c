@@ -126,7 +126,8 @@ void member_change_update(struct member *m)
 		return;
 	}
 	needed = m->promised.counter || m->kernel_accepted.epoch || member_link_lost(m) ||
-		 leave_asked(m) || coordinators_wish(m) || member_quorum_lost(m);
+		 leave_asked(m) || coordinators_wish(m) || member_quorum_lost(m) ||
+		 member_rival_due(m);
 	if (!needed)
 		m->change_since_ns = 0;
 	else if (!m->change_since_ns)

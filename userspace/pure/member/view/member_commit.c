@@ -218,6 +218,7 @@ static void view_installed(struct member *m)
 	m->commit_next_ns = m->now_ns + m->config.interval_ns;
 	acceptor_reset(m);
 	member_isolation_installed(m);
+	member_rival_excluded(m, &former);
 	/* An old JOIN may have let it in before it hears all members again: they are not lost. */
 	if (!former.count && !hears_all(m))
 		m->not_before_ns = m->settled_ns;

@@ -413,6 +413,7 @@ void cmcld_member_kernel_event(struct cmcld *cmcld, const struct core_event *cor
 	switch (core->type) {
 	case CORE_EVENT_PEER_HEARD:
 		event.type = MEMBER_EVENT_PEER_HEARD;
+		cmcld_member_weigh(cmcld);
 		break;
 	case CORE_EVENT_PEER_SILENT:
 		event.type = MEMBER_EVENT_PEER_SILENT;

@@ -63,6 +63,10 @@ static bool view_change_line(const struct cmcld *cmcld, const struct member_acti
 		LINE(line, LOG_NOTICE, "A quorum is within reach again. Waiting up to %" PRIu64
 		     " s for the missing members (%" PRIu64 ")", (u64)(b / BASE_NS_PER_S), a);
 		return true;
+	case MEMBER_REASON_RIVAL:
+		LINE(line, LOG_CRIT, "Node %s has run as a cluster of its own, so packages may "
+		     "have run twice. One of the two sides is reset.", node);
+		return true;
 	case MEMBER_REASON_EVICTED:
 		LINE(line, cmcld_mode_idle(cmcld) ? LOG_WARNING : LOG_EMERG,
 		     "This node was evicted from the cluster: node %s reports "
@@ -255,6 +259,10 @@ static void told_by_name(struct cmcld *cmcld, const struct member_action *action
 		break;
 	case MEMBER_REASON_NO_QUORUM:
 		cmcld_event("no-quorum", "votes=%" PRIu64 " members=%" PRIu64, a, b);
+		break;
+	case MEMBER_REASON_RIVAL:
+		cmcld_event("split-brain", "peer=%s incarnation=%016" PRIx64 " epoch=%" PRIu64,
+			    cmcld_node_name(cmcld, action->report.node), b, a);
 		break;
 	case MEMBER_REASON_EVICTED:
 		cmcld_event("evicted", "peer=%s epoch=%" PRIu64,
