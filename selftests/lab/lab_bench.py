@@ -91,7 +91,7 @@ def main():
         equal(len(database_figures.breakdown(rounds[1:])), 5)
     with tap.case("bench: a run fails if Tocsin has no takeover, also with a fence agent"):
         equal(has_failed([*ours, Round("pacemaker", "power", {})]), False)
-        for name in "tocsin", "tocsin-ipmi", "tocsin-ipmi-drill":
+        for name in "tocsin", "tocsin-ipmi", "tocsin-ipmi-first":
             equal(has_failed([*ours, Round(name, "power", {})]), True)
             equal(has_failed([Round(name, "power", {"answer": 1}, twice=True)]), True)
     return tap.end()

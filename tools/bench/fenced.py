@@ -10,14 +10,13 @@ from lab import bmc, cluster, proof, testbed
 from lab.node import Node
 
 from . import pacemaker
-from .contender import SETUP_S, Contender, run_on
+from .contender import SETUP_S, Contender
 from .pacemaker import Pacemaker, attributes
-from .tocsin import BONDS, Pair, Tocsin
+from .tocsin import Pair, Tocsin
 
 TOCSIN, PACEMAKER = "tocsin-agents", "pacemaker-agents"     # the software
 PACEMAKER_PACKAGES = ("corosync", "pacemaker", "pacemaker-cli-utils", "dbus", *bmc.PACKAGES)
 PACEMAKER_SETUP = "systemctl disable corosync pacemaker"
-DRILL_S = 600
 # In place of the time that a drill would measure.
 STOP_MS = 3000
 
@@ -69,29 +68,8 @@ class FencedTocsin(Pair):
                      if (found := re.search(r"what=fence-off .*took_ns=(\d+)", line))), 0)
 
 
-class DrilledTocsin(FencedTocsin):
-    """The heir yields for as long as the victim would need to stop it. cmdrill measures that."""
-
-    def __init__(self, name: str) -> None:
-        super().__init__(name)
-        self.settings += ", after cmdrill --fence"
-
-    def form(self, lab: testbed.Lab) -> None:
-        ours = self._cluster(lab)
-        ours.configure()
-        ours.start()
-        self._prove()
-        self._wait_tie(lab)
-        lab.note(self.victim.run(f"cmdrill -f --fence {self.heir}", DRILL_S).out)
-        # The bonds would not have outlasted the drill's boots.
-        self.victim.run("cmhaltcl -f", SETUP_S)
-        run_on(lab.nodes, BONDS)
-        ours.start()
-        self._wait_tie(lab)
-
-
 class FavouredTocsin(FencedTocsin):
-    """The heir has more packages than the victim, so it asks the device without yielding."""
+    """The heir has more packages than the victim, so it would not have to wait for its turn."""
     heir_is_busier = True
 
     def __init__(self, name: str) -> None:
