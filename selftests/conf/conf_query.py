@@ -124,6 +124,7 @@ class Queries:
         assert not lines and all(f"\n# FENCE_{word} " in text
                                  for word in ("AGENT", "POLICY", "POWER_ON", "TIMEOUT")), text
         self.good(self.n1, "cmcheckconf", "-C", path)
+        assert not self._fence_lines(*NODES[:5], "--no-tie-breaker")[1]
 
     def test_query_fence_refusals(self):
         """cmquerycl and cmdeploycl refuse bad fence options, and quote no password"""

@@ -11,6 +11,8 @@
 #include <base/base_save.h>
 
 #define PAUSE		1000
+/* Has nothing left to do; the manual of 0.6 puts it into the commands for two nodes. */
+#define NO_TIE_BREAKER	1001
 
 static const struct cmd_help help = {
 	.usage = "[-kv] [-c NAME] [-n NODE]... [-q HOST | -L DEVICE] [-w HOW] [-h FAMILY] "
@@ -69,7 +71,7 @@ static int read_options(int argc, char **argv, struct survey *survey, struct out
 {
 	static const struct option longs[] = {
 		{ "pause", required_argument, NULL, PAUSE },
-		CMD_FENCE_LONGS, { }
+		{ "no-tie-breaker", no_argument, NULL, NO_TIE_BREAKER }, CMD_FENCE_LONGS, { }
 	};
 	int option, code = 0;
 
@@ -89,7 +91,7 @@ static int read_options(int argc, char **argv, struct survey *survey, struct out
 			code = survey_pause_read(optarg, &output->pause_s);
 		else if (option == 'C')
 			output->path = optarg;
-		else
+		else if (option != NO_TIE_BREAKER)
 			code = cmd_hosts_option(&survey->hosts, option, optarg);
 	}
 	if (!code && optind < argc)
