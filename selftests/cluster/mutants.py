@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The programs with one of the patches in selftests/mutants/cluster."""
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -17,6 +18,17 @@ MINUTES = 5
 
 def names():
     return [os.path.basename(name) for name in patches.names("cluster")]
+
+
+def play(name):
+    """The play that the patch names in a line "Play:", and that it must make fail; or None."""
+    with open(f"{patches.HERE}/cluster/{name}.patch", encoding="utf-8") as patch:
+        found = re.search(r"^Play: (.*)", patch.read(), re.M)
+    return found and found[1]
+
+
+def is_caught(name, outcome):
+    return outcome.kind not in ("", "error") if play(name) else outcome.kind == CATCH
 
 
 def build(name):
