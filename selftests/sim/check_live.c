@@ -222,6 +222,8 @@ static void stage_converge(struct sim_world *world, const char *why)
 {
 	struct check *check = &world->check;
 
+	if (!why && world->now_ns < world->power.stopped_ns)
+		why = "a soft device is still shutting a node down";
 	if (why) {
 		if (sim_override_operate(world))
 			why = "the operator halts the cluster";

@@ -207,6 +207,8 @@ static void sends(struct sim_world *world, struct sim_event *event)
 		world->power.stopping |= 1u << event->arg[TARGET];
 	else if (sim_rng_chance(rng, 50 * PERCENT))
 		strike.at_ns -= sim_rng_below(rng, rest_ns);
+	if (soft)
+		world->power.stopped_ns = strike.at_ns;
 	if (!fails || sim_rng_chance(rng, power->late_ppm))
 		sim_queue_put(&world->queue, &strike);
 }

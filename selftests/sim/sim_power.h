@@ -39,6 +39,7 @@ struct sim_power_params {
  * @tie_loser, @lost_ns: by node, the incarnation that a tie has switched off, and when
  * @struck: bit mask of the nodes that a device has switched off
  * @stopping: bit mask of the nodes that a soft device has told to shut down
+ * @stopped_ns: when the last of those shutdowns ends
  * @dark_ns: until then no device can be reached; @login_ns: until then a shared one is in use
  * @striking: a scenario's; it is called just before a running machine is switched off
  */
@@ -47,6 +48,7 @@ struct sim_power {
 	u64 tie_loser[SIM_ENDS_MAX], lost_ns[SIM_ENDS_MAX];
 	u32 requests, ties;
 	u32 struck, stopping;
+	u64 stopped_ns;
 	u64 dark_ns, login_ns;
 	void (*striking)(struct sim_world *world, u32 node);
 };
