@@ -556,7 +556,7 @@ class Admin:
     def _break_mount(self):
         run = self._run("mount")
         if run:
-            how = self.rng.choice(("unmount", "read-only", "mount-below", "busy"))
+            how = self.rng.choice(("unmount", "read-only", "mount-below", "busy", "visited"))
             yield f"{run.machine}# volume break {how} {run.name}"
             yield from self.rng.choice((self._rest, self._move_package))()
 

@@ -158,6 +158,103 @@ static void unmounted_lazily_by_hand(void **state)
 	assert_false(user_lives(user));
 }
 
+/* It starts a job in @directory each millisecond, and stays outside itself. */
+static pid_t agent_start(const char *directory, bool in_copy)
+{
+	pid_t pid;
+
+	unlink(path_in_top("entered"));
+	pid = fork();
+	if (pid) {
+		wait_file("entered", "");
+		return pid;
+	}
+	prctl(PR_SET_PDEATHSIG, SIGKILL);
+	if (in_copy && (unshare(CLONE_NEWNS) || mount("", "/", NULL, MS_REC | MS_SLAVE, NULL)))
+		_exit(1);
+	signal(SIGCHLD, SIG_IGN);
+	for (int jobs = 0; ; jobs++) {
+		if (!fork()) {
+			close(STDERR_FILENO);
+			execlp("env", "env", "-C", path_in_top(directory), "sleep", "0.2", NULL);
+			_exit(1);
+		}
+		if (jobs == 10)
+			script_write("entered", "");
+		poll(NULL, 0, 1);
+	}
+}
+
+static void agent_keeps_starting_jobs(void **state)
+{
+	pid_t agent;
+
+	running();
+	agent = agent_start("data", false);
+	halts_and_frees_the_disk();
+	assert_true(user_lives(agent));
+	user_end(agent);
+}
+
+static void binds_from_a_shared_mount(const char *source)
+{
+	world_need();
+	ready(5);
+	assert_int_equal(shell("mkdir host && mount -t tmpfs --make-shared x host && "
+			       "mkdir host/foreign host/bound"), 0);
+	package_init(&m, ASSIST_START, 1);
+	volume_add(&m, "host/own");
+	bind_add(source, "host/bound", "bind");
+	start(&m, PKG_OK);
+}
+
+/* A unit with PrivateTmp has such a copy. */
+static void agent_in_a_copy_of_a_bind_mount(void **state)
+{
+	pid_t agent;
+
+	binds_from_a_shared_mount("host/own");
+	agent = agent_start("host/bound", true);
+	halt(&m, PKG_OK);
+	assert_false(mounted("host/bound") || mounted("host/own"));
+	user_end(agent);
+}
+
+/* The loop ends as soon as the file is hidden. */
+static void foreign_source_is_not_covered(void **state)
+{
+	pid_t agent;
+
+	binds_from_a_shared_mount("host/foreign");
+	assert_int_equal(shell("touch host/foreign/file; { while [ -e host/foreign/file ]; do :; "
+			       "done; touch hidden; } &"), 0);
+	agent = agent_start("host/bound", false);
+	halt(&m, PKG_OK);
+	user_end(agent);
+	assert_int_equal(access(path_in_top("hidden"), F_OK), -1);
+	assert_int_equal(unlink(path_in_top("host/foreign/file")), 0);
+	wait_file("hidden", "");
+}
+
+/* This program counts as a daemon of the cluster, so it is not killed. */
+static void user_that_stays_is_named(void **state)
+{
+	char said[100];
+	int fd;
+
+	running();
+	fd = open(path_in_top("data/file"), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+	halt(&m, PKG_NO_RESTART);
+	base_str_print(said, sizeof(said), "unmounted: it is in use by process %d (", getpid());
+	assert_true(file_has("web.log", said));
+	assert_int_equal(shell("test -e data/file && umount -l data"), 0);
+	halt(&m, PKG_NO_RESTART);
+	base_str_print(said, sizeof(said), "is still in use by process %d (", getpid());
+	assert_true(file_has("web.log", said));
+	close(fd);
+	halts_and_frees_the_disk();
+}
+
 static void frozen(void **state)
 {
 	running();
@@ -250,6 +347,10 @@ int main(void)
 		TEST(circle_of_binds_does_not_hang),
 		TEST(copy_in_another_namespace),
 		TEST(unmounted_lazily_by_hand),
+		TEST(agent_keeps_starting_jobs),
+		TEST(agent_in_a_copy_of_a_bind_mount),
+		TEST(foreign_source_is_not_covered),
+		TEST(user_that_stays_is_named),
 		TEST(frozen),
 		TEST(mounted_by_hand_at_the_start),
 		TEST(loop_device),

@@ -31,6 +31,7 @@
  * struct drain - one file system
  * @end: its users may be killed, and its other mounts taken away
  * @other: a path of a mount that it still has, "": none; @holder: that mount, for people
+ * @user: the process that was last seen to use it, "": none
  */
 struct drain {
 	const struct assistd_volume *volume;
@@ -40,6 +41,7 @@ struct drain {
 	int fd;
 	char other[PATH_MAX + 32];
 	char holder[140];
+	char user[ASSISTD_USER_MAX];
 };
 
 static bool is_of_it(const struct drain *drain, const struct mount_entry *entry)
@@ -94,12 +96,13 @@ static int mounts_end(struct drain *drain)
 }
 
 /* btrfs shows other numbers to stat() than in the mount table. */
-static unsigned int users_end(const struct drain *drain)
+static unsigned int users_end(struct drain *drain)
 {
 	const struct assistd_used used = {
 		.device = makedev(drain->trace.major, drain->trace.minor), .kind = S_IFDIR,
-		.name = drain->volume->directory };
+		.name = drain->volume->directory, .last = drain->user };
 
+	drain->user[0] = 0;
 	if (drain->trace.device && drain->trace.device != used.device)
 		return 0;
 	return assistd_users_end(&used, drain->end, drain->fd);
@@ -107,10 +110,12 @@ static unsigned int users_end(const struct drain *drain)
 
 static int give_up(const struct drain *drain)
 {
+	const char *how = drain->user[0] ? " by " : drain->holder[0] ? " as " :
+			  ": after a lazy unmount, or in a mount namespace without processes";
+
 	assistd_work_say(drain->fd, "%s is unmounted, but its file system is still in use%s%s",
-			 drain->volume->directory, drain->holder[0] ? " as " :
-			 ": after a lazy unmount, or in a mount namespace without processes",
-			 drain->holder);
+			 drain->volume->directory, how,
+			 drain->user[0] ? drain->user : drain->holder);
 	return ASSISTD_EXIT_FAILED;
 }
 

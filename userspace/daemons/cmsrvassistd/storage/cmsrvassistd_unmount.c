@@ -18,8 +18,10 @@
 #define FITHAW		_IOWR('X', 120, int)
 #endif
 
-/* A client of an NFS export may have it cached again before the unmount. */
+/* Before the unmount a new process may use it, or a client of an NFS export have it cached. */
 #define EXTRA_TRIES	3
+/* So often a new user may slip in between the removal of the cover and the unmount. */
+#define SLIPS_MAX	20
 
 struct unmount {
 	const struct assistd_volume *volume;
@@ -54,20 +56,25 @@ static const struct mount_entry *first_child(const struct mounts *mounts,
 	return child;
 }
 
+static bool package_has(const struct assistd_package *package, const struct mount_entry *entry)
+{
+	for (u16 at = 0; at < package->def.word_count; at++) {
+		const char *directory = assist_step_value(&package->def, at, ".fs_directory");
+
+		if (directory && !strcmp(directory, entry->point))
+			return true;
+	}
+	return false;
+}
+
 static const char *other_package(const struct unmount *work, const struct mount_entry *entry)
 {
 	const struct assistd_package *own = work->volume->package;
 
-	for (const struct assistd_package *p = own->assistd->packages; p; p = p->next) {
-		if (p == own || (p->phase != ASSISTD_UP && p->phase != ASSISTD_STARTING))
-			continue;
-		for (u16 at = 0; at < p->def.word_count; at++) {
-			const char *directory = assist_step_value(&p->def, at, ".fs_directory");
-
-			if (directory && !strcmp(directory, entry->point))
-				return p->def.name;
-		}
-	}
+	for (const struct assistd_package *p = own->assistd->packages; p; p = p->next)
+		if (p != own && (p->phase == ASSISTD_UP || p->phase == ASSISTD_STARTING) &&
+		    package_has(p, entry))
+			return p->def.name;
 	return NULL;
 }
 
@@ -102,26 +109,90 @@ static const struct mount_entry *innermost(const struct unmount *work,
 	}
 }
 
-/* umount has failed with @code. Return: is it worth another try? */
-static bool make_room(struct unmount *work, const struct mount_entry *entry, int code)
+/* Is it a bind mount of a file system that stays in use? */
+static bool source_stays(const struct unmount *work, const struct mount_entry *entry)
 {
-	struct assistd_used used = { .mount = entry, .name = entry->point };
-	bool end = work->tried < work->retries + work->extra;
-	unsigned int users = assistd_users_end(&used, end, work->fd);
-	struct assistd_holders holders = assistd_holders_end(entry, end, work->fd);
+	const struct assistd_package *own = work->volume->package;
 
-	work->tried++;
-	if (!end && holders.count)
+	for (const struct mount_entry *first = work->mounts.entry; first < entry; first++)
+		if (first->major == entry->major && first->minor == entry->minor)
+			return own->amend || !package_has(own, first);
+	return false;
+}
+
+/* An empty file system on top keeps new users out. Return: its descriptor, or -1. */
+static int cover_add(const struct unmount *work, const struct mount_entry *entry)
+{
+	/* The cover propagates to the copies in other namespaces, but also to the source. */
+	if (source_stays(work, entry))
+		mount(NULL, entry->point, NULL, MS_SLAVE, NULL);
+	if (mount("tocsin-cover", entry->point, "tmpfs", MS_RDONLY, "mode=0"))
+		return -1;
+	return open(entry->point, O_PATH | O_CLOEXEC);
+}
+
+/* By its descriptor, because the path might lead to the package's file system by now. */
+static void cover_remove(int cover)
+{
+	char path[40];
+
+	base_str_print(path, sizeof(path), "/proc/self/fd/%d", cover);
+	umount2(path, MNT_DETACH);
+}
+
+enum eviction { USERS_STAY, USERS_GONE, MOUNT_GONE };
+
+/* @at_once: it is unmounted as soon as the cover is off */
+static enum eviction users_evict(const struct unmount *work, const struct mount_entry *entry,
+				 bool at_once)
+{
+	const struct assistd_used used = { .mount = entry, .name = entry->point };
+	int cover = cover_add(work, entry);
+	enum eviction result = assistd_users_clear(&used, work->fd) ? USERS_GONE : USERS_STAY;
+
+	if (cover >= 0)
+		cover_remove(cover);
+	if (result == USERS_GONE && at_once && !umount2(entry->point, UMOUNT_NOFOLLOW))
+		result = MOUNT_GONE;
+	if (cover >= 0)
+		close(cover);
+	return result;
+}
+
+static void give_up(const struct unmount *work, const struct mount_entry *entry, int code)
+{
+	char user[ASSISTD_USER_MAX] = "";
+	const struct assistd_used used = { .mount = entry, .name = entry->point, .last = user };
+	struct assistd_holders holders = assistd_holders_end(entry, false, work->fd);
+
+	assistd_users_end(&used, false, work->fd);
+	if (holders.count || *user)
 		assistd_work_say(work->fd, "%s cannot be unmounted: it is in use by %s",
-				 entry->point, holders.last);
-	else if (!end)
+				 entry->point, holders.count ? holders.last : user);
+	else
 		assistd_work_say(work->fd, "%s cannot be unmounted (umount: exit %d); the "
 				 "package's log says why", entry->point, code);
-	if (holders.count)
+}
+
+/*
+ * umount has failed. The first time that command gets another try, for the sake of its options and
+ * helpers. If it fails again, new users may come faster than a command starts.
+ * Return: the mount is gone.
+ */
+static bool make_room(struct unmount *work, const struct mount_entry *entry)
+{
+	struct assistd_holders holders = assistd_holders_end(entry, true, work->fd);
+	bool races = work->tried && !holders.count;
+	enum eviction result = users_evict(work, entry, races);
+
+	for (int i = 0; races && result == USERS_GONE && i < SLIPS_MAX; i++)
+		result = users_evict(work, entry, true);
+	if (holders.count || result == USERS_GONE)
 		work->extra = EXTRA_TRIES;
-	if (end && (!users || holders.count))
+	if (holders.count || result == USERS_STAY || (races && result == USERS_GONE))
 		assistd_work_pause();
-	return end;
+	work->tried++;
+	return result == MOUNT_GONE;
 }
 
 /* A frozen file system would outlive its mount, and could not be thawed any more. */
@@ -156,8 +227,12 @@ static int unmount_next(struct unmount *work, unsigned int id)
 	thaw(work, entry);
 	code = assistd_volume_umount_run(entry->point, entry == top ? work->volume->umount_opt :
 					 NULL);
-	if (code)
-		return make_room(work, entry, code) ? -1 : ASSISTD_EXIT_FAILED;
+	if (code && work->tried >= work->retries + work->extra) {
+		give_up(work, entry, code);
+		return ASSISTD_EXIT_FAILED;
+	}
+	if (code && !make_room(work, entry))
+		return -1;
 	work->tried = 0;
 	work->extra = 0;
 	/* The kernel gives the id to the next mount. */

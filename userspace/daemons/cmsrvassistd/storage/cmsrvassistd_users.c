@@ -19,14 +19,21 @@
 #define GONE_MS		5000
 /* Said by name; of the others how many. */
 #define SAID_MAX	20
+/* A user may have forked before it was killed, so the search is repeated. */
+#define SEARCHES_MAX	10
 
-/* One process after the other; @own: the mounts of this namespace. */
+/**
+ * struct look - one process after the other
+ * @own: the mounts of this namespace
+ * @survivors: how many are spared, or have outlasted their kill
+ */
 struct look {
 	const struct assistd_used *used;
 	struct mounts own;
 	char own_namespace[64];
 	const struct mounts *mounts;	/* of the process that is looked at */
 	pid_t pid;
+	unsigned int survivors;
 };
 
 static bool link_read(const struct look *look, const char *name, char *out, size_t size)
@@ -62,7 +69,7 @@ static bool is_spared(const struct look *look)
 	const struct look self = { .pid = getpid() };
 	char *slash, *own_slash;
 
-	if (look->pid <= 1 || look->pid == getpid() || look->pid == getppid())
+	if (look->pid <= 1 || look->pid == getppid())
 		return true;
 	if (!link_read(look, "exe", program, sizeof(program)) ||
 	    !link_read(&self, "exe", own, sizeof(own)))
@@ -86,26 +93,7 @@ static bool is_the_mount(const struct look *look, const struct mount_entry *entr
 	       !strcmp(entry->point, wanted->point);
 }
 
-static bool path_is_there(const struct look *look, const char *path)
-{
-	return path[0] == '/' && is_the_mount(look, mounts_of_path(look->mounts, path));
-}
-
-static bool link_is_there(const struct look *look, const char *name)
-{
-	char path[PATH_MAX];
-	struct statx st;
-
-	/* A lazy unmount leaves no path. Cached attributes need no answer of the storage. */
-	if (!look->used->mount) {
-		base_str_print(path, sizeof(path), "/proc/%d/%s", look->pid, name);
-		return !statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, 0, &st) &&
-		       makedev(st.stx_dev_major, st.stx_dev_minor) == look->used->device;
-	}
-	return link_read(look, name, path, sizeof(path)) && path_is_there(look, path);
-}
-
-static const struct mount_entry *mount_by_id(const struct mounts *mounts, unsigned int id)
+static const struct mount_entry *mount_by_id(const struct mounts *mounts, u64 id)
 {
 	for (u32 i = 0; i < mounts->count; i++)
 		if (mounts->entry[i].id == id)
@@ -113,23 +101,26 @@ static const struct mount_entry *mount_by_id(const struct mounts *mounts, unsign
 	return NULL;
 }
 
+/* A path does not tell a covered or detached mount. Cached attributes need no answering storage. */
+static bool link_is_there(const struct look *look, const char *name)
+{
+	char path[128];
+	struct statx st;
+
+	base_str_print(path, sizeof(path), "/proc/%d/%s", look->pid, name);
+	if (statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, 0, &st))
+		return false;
+	if (!look->used->mount)
+		return makedev(st.stx_dev_major, st.stx_dev_minor) == look->used->device;
+	return is_the_mount(look, mount_by_id(look->mounts, st.stx_mnt_id));
+}
+
 static bool file_is_there(const struct look *look, const char *number)
 {
-	char path[96], *text, *at;
-	bool found = false;
-	unsigned int id;
+	char name[64];
 
-	base_str_print(path, sizeof(path), "fd/%s", number);
-	if (!look->used->mount)
-		return link_is_there(look, path);
-	base_str_print(path, sizeof(path), "/proc/%d/fdinfo/%s", look->pid, number);
-	if (base_file_read(path, INFO_MAX, &text) < 0)
-		return false;
-	at = strstr(text, "mnt_id:");
-	if (at && sscanf(at, "mnt_id: %u", &id) == 1)
-		found = is_the_mount(look, mount_by_id(look->mounts, id));
-	free(text);
-	return found;
+	base_str_print(name, sizeof(name), "fd/%s", number);
+	return link_is_there(look, name);
 }
 
 /* address permissions offset major:minor inode path */
@@ -143,7 +134,7 @@ static bool map_is_there(const struct look *look, const char *line)
 	if (!look->used->mount)
 		return makedev(major, minor) == look->used->device;
 	return major == look->used->mount->major && minor == look->used->mount->minor &&
-	       path_is_there(look, line + path);
+	       mounts_path_below(line + path, look->used->mount->point);
 }
 
 static bool maps_are_there(const struct look *look)
@@ -230,60 +221,76 @@ static bool uses_mount(struct look *look)
 
 static bool uses(struct look *look)
 {
-	return !is_spared(look) &&
-	       (is_file_system(look->used) ? uses_mount(look) : files_are_there(look));
+	return is_file_system(look->used) ? uses_mount(look) : files_are_there(look);
+}
+
+/* The first line of a file about the process that begins with @prefix, without that; or "?". */
+static void line_read(const struct look *look, const char *name, const char *prefix, char *out,
+		      size_t size)
+{
+	char path[64], *text = NULL, *rest, *line = NULL;
+
+	base_str_print(path, sizeof(path), "/proc/%d/%s", look->pid, name);
+	if (base_file_read(path, INFO_MAX, &text) < 0)
+		text = NULL;
+	for (rest = text; (line = strsep(&rest, "\n")) && strncmp(line, prefix, strlen(prefix)); )
+		continue;
+	base_str_print(out, size, "%s", line ? line + strlen(prefix) : "?");
+	free(text);
 }
 
 static void say_user(const struct look *look, bool end, int fd)
 {
-	char path[64], *name;
+	char name[64];
 
-	base_str_print(path, sizeof(path), "/proc/%d/comm", look->pid);
-	if (base_file_read(path, INFO_MAX, &name) < 0)
-		name = NULL;
-	if (name)
-		name[strcspn(name, "\n")] = 0;
-	assistd_work_say(fd, "%s is in use by process %d (%s)%s", look->used->name, look->pid,
-			 name ? name : "?", end ? ", which is killed" : "");
-	free(name);
+	line_read(look, "comm", "", name, sizeof(name));
+	assistd_work_say(fd, "%s is in use by process %d (%s)%s", look->used->name, look->pid, name,
+			 end ? ", which is killed" : "");
+}
+
+/* The process may be one of many short jobs. Its cgroup tells who starts them. */
+static void user_note(const struct look *look)
+{
+	char name[64], cgroup[ASSISTD_PATH_MAX];
+	const char *unit;
+
+	if (!look->used->last)
+		return;
+	line_read(look, "comm", "", name, sizeof(name));
+	line_read(look, "cgroup", "0::", cgroup, sizeof(cgroup));
+	unit = strrchr(cgroup, '/') ? strrchr(cgroup, '/') + 1 : "";
+	base_str_print(look->used->last, ASSISTD_USER_MAX, "process %d (%s)%s%s", look->pid, name,
+		       *unit ? " of " : "", unit);
 }
 
 /* Looked at again with a descriptor: the number may be another process's by now. */
-static int kill_user(struct look *look, int fd)
+static void kill_user(struct look *look, int fd)
 {
-	int pidfd = pidfd_open(look->pid, 0);
+	struct pollfd gone = { .fd = pidfd_open(look->pid, 0), .events = POLLIN };
 
-	if (pidfd < 0)
-		return -1;
-	if (uses(look)) {
+	if (gone.fd < 0)
+		return;
+	if (!is_spared(look) && uses(look)) {
 		say_user(look, true, fd);
-		pidfd_send_signal(pidfd, SIGKILL, NULL, 0);
-		return pidfd;
+		pidfd_send_signal(gone.fd, SIGKILL, NULL, 0);
+		look->survivors += poll(&gone, 1, GONE_MS) != 1;
 	}
-	close(pidfd);
-	return -1;
+	close(gone.fd);
 }
 
-static void wait_gone(int pidfd)
+/* Return: how many users are not spared. */
+static unsigned int search(struct look *look, bool end, int fd)
 {
-	struct pollfd gone = { .fd = pidfd, .events = POLLIN };
-
-	poll(&gone, 1, GONE_MS);
-	close(pidfd);
-}
-
-unsigned int assistd_users_end(const struct assistd_used *used, bool end, int fd)
-{
-	struct look look = { .used = used, .pid = getpid() };
 	DIR *directory = opendir("/proc");
 	unsigned int count = 0;
 	struct dirent *entry;
 	u64 pid;
 
-	if (!directory || mounts_read(&look.own, "/proc/self/mountinfo") ||
-	    !link_read(&look, "ns/mnt", look.own_namespace, sizeof(look.own_namespace))) {
-		assistd_work_say(fd, "%s: /proc cannot be read", used->name);
-		mounts_free(&look.own);
+	look->pid = getpid();
+	if (!directory || mounts_read(&look->own, "/proc/self/mountinfo") ||
+	    !link_read(look, "ns/mnt", look->own_namespace, sizeof(look->own_namespace))) {
+		assistd_work_say(fd, "%s: /proc cannot be read", look->used->name);
+		mounts_free(&look->own);
 		if (directory)
 			closedir(directory);
 		return 0;
@@ -291,20 +298,36 @@ unsigned int assistd_users_end(const struct assistd_used *used, bool end, int fd
 	while ((entry = readdir(directory))) {
 		if (base_str_u64(entry->d_name, 1, INT32_MAX, &pid))
 			continue;
-		look.pid = (pid_t)pid;
-		if (!uses(&look))
+		look->pid = (pid_t)pid;
+		if (look->pid == getpid() || !uses(look))
 			continue;
-		count++;
-		if (end) {
-			int pidfd = kill_user(&look, fd);
-
-			if (pidfd >= 0)
-				wait_gone(pidfd);
-		} else if (count <= SAID_MAX) {
-			say_user(&look, false, fd);
+		user_note(look);
+		if (is_spared(look)) {
+			look->survivors++;
+			continue;
 		}
+		count++;
+		if (end)
+			kill_user(look, fd);
+		else if (count <= SAID_MAX)
+			say_user(look, false, fd);
 	}
 	closedir(directory);
-	mounts_free(&look.own);
+	mounts_free(&look->own);
 	return count;
+}
+
+unsigned int assistd_users_end(const struct assistd_used *used, bool end, int fd)
+{
+	return search(&(struct look){ .used = used }, end, fd);
+}
+
+bool assistd_users_clear(const struct assistd_used *used, int fd)
+{
+	struct look look = { .used = used };
+
+	for (int i = 0; i < SEARCHES_MAX && !look.survivors; i++)
+		if (!search(&look, true, fd))
+			return !look.survivors;
+	return false;
 }
