@@ -80,6 +80,26 @@ static void happens_once_whoever_is_lost(void **state)
 	}
 }
 
+/* The start that would take a minute is that of the package itself, or of one that needs it. */
+static void ends_a_start_in_progress(void **state)
+{
+	for (u16 slow = DB; slow <= WEB; slow++) {
+		u64 usual_ns;
+
+		on_second_node(slow, false, true);
+		usual_ns = w.start_ns;
+		w.start_ns = 60000 * MS;
+		restart_begin(conf->package[slow].name, 0);
+		world_run(1000 * MS);
+		assert_int_equal(status(slow).state, PKG_STARTING);
+		w.start_ns = usual_ns;
+		assert_int_equal(restart("db", 0), PKG_DONE);
+		assert_int_equal(w.node[2].starts[slow], 3);
+		assert_int_equal(w.node[2].truth[DB].is, UP);
+		assert_int_equal(w.node[2].truth[WEB].is, UP);
+	}
+}
+
 static void failed_start_is_like_any_other(void **state)
 {
 	on_second_node(1, false, true);
@@ -127,6 +147,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(keeps_node_and_auto_run),
 		cmocka_unit_test(happens_once_whoever_is_lost),
+		cmocka_unit_test(ends_a_start_in_progress),
 		cmocka_unit_test(failed_start_is_like_any_other),
 		cmocka_unit_test(refusals_halt_nothing),
 		cmocka_unit_test(waiting_package_does_not_take_its_room),

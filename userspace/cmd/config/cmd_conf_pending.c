@@ -32,20 +32,15 @@ static bool is_started(const json_t *package)
 	       (base_json_flag(package, "maintenance") && *base_json_text(package, "node"));
 }
 
-static bool is_outdated(const json_t *run)
-{
-	return base_json_flag(run, "changed_since_start") && !base_json_flag(run, "change_undone");
-}
-
 static bool any_outdated(const json_t *package)
 {
 	const json_t *instance, *instances = json_object_get(package, "instances");
 	size_t at;
 
 	json_array_foreach(instances, at, instance)
-		if (is_outdated(instance))
+		if (cmd_run_is_outdated(instance))
 			return true;
-	return !instances && is_outdated(package);
+	return !instances && cmd_run_is_outdated(package);
 }
 
 /* @keywords: those that wait. Return: it is to be restarted. */

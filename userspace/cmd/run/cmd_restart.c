@@ -146,11 +146,43 @@ static bool is_spared(const struct cmd_restart *how, const json_t *status, const
 	       base_json_int(json_object_get(status, "cluster"), "generation") >= how->generation;
 }
 
-static int restart_on(const struct work *work, const char *name, const char *node)
+/* The start that was to be ended has failed by itself meanwhile, or could not be stopped. */
+static bool start_has_failed(const json_t *before, const char *name, const char *node)
+{
+	json_auto_t *status = NULL;
+	const json_t *run;
+
+	if (!view_is(before, "state", "starting") || cluster_call("status", NULL, &status))
+		return false;
+	run = run_of(status, name, node);
+	return base_json_int(run, "run") == base_json_int(before, "run") &&
+	       !view_is(run, "state", "starting") && !view_is(run, "state", "running");
+}
+
+static int restart_run(const struct work *work, const json_t *status, const char *name,
+		       const char *node)
 {
 	json_auto_t *args = utf8_pack("{s:s,s:s*}", "package", name, "node", node);
-	json_auto_t *status = NULL, *preview = NULL;
-	const json_t *effects, *run;
+	json_auto_t *preview = NULL;
+	const json_t *effects;
+
+	if (cluster_call("preview", utf8_pack("{s:s,s:O}", "op", "restartpkg", "args", args),
+			 &preview))
+		return CMD_FAILED;
+	effects = json_object_get(preview, "effects");
+	if (!work->how->force && check_nodes(effects))
+		return cmd_error("%s was not halted, because its start could fail", name);
+	if (!work->how->preview)
+		return carry_out(work, args, effects) ?: catch_up(run_of(status, name, NULL));
+	preview_print(work, effects);
+	return CMD_OK;
+}
+
+static int restart_on(const struct work *work, const char *name, const char *node)
+{
+	json_auto_t *status = NULL;
+	const json_t *run;
+	int code;
 
 	if (cluster_call("status", NULL, &status))
 		return CMD_FAILED;
@@ -164,19 +196,24 @@ static int restart_on(const struct work *work, const char *name, const char *nod
 		       node ?: view_text(run, "node"));
 		return CMD_OK;
 	}
-	if (cluster_call("preview", utf8_pack("{s:s,s:O}", "op", "restartpkg", "args", args),
-			 &preview))
-		return CMD_FAILED;
-	effects = json_object_get(preview, "effects");
-	if (!work->how->force && check_nodes(effects))
-		return cmd_error("%s was not halted, because its start could fail", name);
-	if (!work->how->preview)
-		return carry_out(work, args, effects) ?: catch_up(run_of(status, name, NULL));
-	preview_print(work, effects);
-	return CMD_OK;
+	code = restart_run(work, status, name, node);
+	if (code && work->how->revive && start_has_failed(run, name, node))
+		return cmd_revive(name, work->how->preview);
+	return code;
 }
 
-/* The primary comes last, so that a definition that cannot start costs only one replica. */
+/*
+ * An instance that is still starting serves nobody, so it comes first. The primary comes last, so
+ * that a definition that cannot start costs only one replica.
+ */
+enum turn { TURN_STARTING, TURN_OTHERS, TURN_PRIMARY, TURNS };
+
+static enum turn turn_of(const json_t *instance)
+{
+	return view_is(instance, "state", "starting") ? TURN_STARTING :
+	       view_is(instance, "role", "primary") ? TURN_PRIMARY : TURN_OTHERS;
+}
+
 static int restart_instances(const struct work *work, const json_t *package)
 {
 	const char *name = view_text(package, "name");
@@ -184,9 +221,9 @@ static int restart_instances(const struct work *work, const json_t *package)
 	bool any = false;
 	size_t at;
 
-	for (int primary = 0; primary <= 1; primary++) {
+	for (enum turn turn = 0; turn < TURNS; turn++) {
 		json_array_foreach(json_object_get(package, "instances"), at, instance) {
-			if (view_is(instance, "role", "primary") != primary ||
+			if (turn_of(instance) != turn ||
 			    !(is_placed(instance) || view_is(instance, "state", "detached")))
 				continue;
 			any = true;

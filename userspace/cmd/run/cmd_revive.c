@@ -23,6 +23,29 @@ bool cmd_revive_is_stuck(const json_t *package)
 		view_is(package, "cause", "halt_timeout"));
 }
 
+bool cmd_run_is_outdated(const json_t *run)
+{
+	return base_json_flag(run, "changed_since_start") && !base_json_flag(run, "change_undone");
+}
+
+/* Nobody waits for the start of a definition that has been replaced: a restart ends it. */
+static bool is_busy(const json_t *run)
+{
+	return view_is(run, "state", "halting") ||
+	       (view_is(run, "state", "starting") && !cmd_run_is_outdated(run));
+}
+
+static bool any_is_busy(const json_t *package)
+{
+	const json_t *instance, *instances = json_object_get(package, "instances");
+	size_t at;
+
+	json_array_foreach(instances, at, instance)
+		if (is_busy(instance))
+			return true;
+	return !instances && is_busy(package);
+}
+
 /* It may still be failing from node to node. Return: a new reference; NULL after a message. */
 static json_t *package_at_rest(const char *name)
 {
@@ -35,7 +58,7 @@ static json_t *package_at_rest(const char *name)
 		if (cluster_call("status", NULL, &status))
 			return NULL;
 		package = view_find(status, "packages", name);
-		if (!any_is(package, "starting") && !any_is(package, "halting"))
+		if (!any_is_busy(package))
 			return package ? json_incref(package) : json_object();
 		cmd_wait_more(&wait, "%s is %s", name, view_text(package, "status"));
 	}

@@ -15,5 +15,7 @@
 int cmd_revive(const char *package, bool preview);
 /* Has a start with a new definition failed, and its stop too? cmd_revive() also starts that. */
 bool cmd_revive_is_stuck(const json_t *package);
+/* Has this run, of a package or an instance, another definition than the installed one? */
+bool cmd_run_is_outdated(const json_t *run);
 
 #endif

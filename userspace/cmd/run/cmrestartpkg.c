@@ -11,9 +11,9 @@
 static const struct cmd_help help = {
 	.usage = "[-ftv] [-n NODE] PACKAGE...\n[-tv] [-n NODE] -s SERVICE PACKAGE",
 	.text =
-	"Halts running packages, and starts them on the same node with the newest\n"
-	"configuration. Packages that need them are restarted, too. AUTO_RUN stays as it\n"
-	"is; a start that fails has its usual consequences, and ends the command.\n"
+	"Halts running or starting packages, and starts them on the same node with the\n"
+	"newest configuration. Packages that need them are restarted, too. AUTO_RUN stays\n"
+	"as it is; a start that fails has its usual consequences, and ends the command.\n"
 	"Instances go one at a time, the primary last, and each replica has to catch up.\n"
 	"If the command is interrupted, the cluster still starts what it has halted.\n\n"
 	"  -n NODE     only the instance on this node\n"

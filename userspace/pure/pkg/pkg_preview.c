@@ -322,7 +322,8 @@ static void compare_place(const struct pkg_preview_room *room, u16 package, u16 
 		effect(preview, PKG_EFFECT_MOVE, package, from, to, why);
 	else if (to && before->run != after->run &&
 		 (why == PKG_WHY_DEPENDENCY ||
-		  (why == PKG_WHY_ADMIN && before->state == PKG_RUNNING)))
+		  (why == PKG_WHY_ADMIN &&
+		   (before->state == PKG_RUNNING || before->state == PKG_STARTING))))
 		effect(preview, PKG_EFFECT_RESTART, package, from, to, why);
 	else if (to && (before->run != after->run || before->state == PKG_HALT_FAILED))
 		effect(preview, PKG_EFFECT_START, package, 0, to, why);

@@ -305,7 +305,7 @@ static void request_restart(struct work *w)
 		w->reply->node = w->request->node ?: r->home;
 		return follow(w);
 	}
-	if (r->target || r->state == PKG_STARTING || r->state == PKG_HALTING)
+	if (r->target || r->state == PKG_HALTING)
 		return;
 	if (r->state == PKG_HALT_FAILED)
 		return refuse(w, PKG_E_HALT_FAILED, r->owner);

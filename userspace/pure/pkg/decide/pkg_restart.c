@@ -58,7 +58,8 @@ static struct pkg_obstacle run_check(struct pkg *pkg, u16 n)
 	const struct pkg_slot *slot = &pkg->slot[n];
 	const struct pkg_record *r = &slot->record;
 
-	if (slot->pending || slot->gone_ns || r->state != PKG_RUNNING)
+	/* A start is cut short, unless it resumes a guest that has migrated. */
+	if (slot->pending || slot->gone_ns || r->migration == PKG_MIGRATION_HANDOVER)
 		return (struct pkg_obstacle){ PKG_RESULTS, 0, PKG_NOBODY };
 	if (r->omit)
 		return (struct pkg_obstacle){ PKG_E_PARTIAL, r->owner, PKG_NOBODY };
