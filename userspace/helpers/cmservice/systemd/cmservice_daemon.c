@@ -4,8 +4,10 @@
 #include "cmservice_unit.h"
 
 #include <assist/assist_tag.h>
+#include <base/base_pidfd.h>
 
 #include <fcntl.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
 #include <unistd.h>
@@ -17,19 +19,28 @@
 #define LOOK_MAX_NS	(1 * BASE_NS_PER_S)
 #define PROCESSES_MAX	(1 << 20)
 
-/* It has the cgroup.events of all units that this process watches; 0: not made yet. */
+/* It has the descriptors of all units that this process watches; 0: not made yet. */
 static int epoll;
 static u64 due_ns = SERVICE_NEVER;
 
-/* ---- the cgroup ---- */
+/* ---- reports of the kernel ---- */
 
-static void events_close(struct daemon_watch *watch)
+/* If this fails, the next periodic look finds the change. */
+static void report_add(int fd, u32 events)
 {
-	if (watch->events > 0) {
-		epoll_ctl(epoll, EPOLL_CTL_DEL, watch->events, NULL);
-		close(watch->events);
+	if (epoll <= 0 && (epoll = epoll_create1(EPOLL_CLOEXEC)) > 0)
+		service_bus_wake_on(epoll);
+	epoll_ctl(epoll, EPOLL_CTL_ADD, fd,
+		  &(struct epoll_event){ .events = events | EPOLLONESHOT });
+}
+
+static void report_remove(int *fd)
+{
+	if (*fd > 0) {
+		epoll_ctl(epoll, EPOLL_CTL_DEL, *fd, NULL);
+		close(*fd);
 	}
-	watch->events = 0;
+	*fd = 0;
 }
 
 /*
@@ -40,19 +51,47 @@ static bool is_populated(struct daemon_watch *watch)
 {
 	char path[BASE_PATH_MAX], text[128] = "";
 
-	events_close(watch);
+	report_remove(&watch->events);
 	base_str_print(path, sizeof(path), "%s/cgroup.events", watch->cgroup);
 	watch->events = open(path, O_RDONLY | O_CLOEXEC);
 	if (watch->events < 0 || read(watch->events, text, sizeof(text) - 1) < 0)
 		return errno != ENOENT && errno != ENODEV;
 	if (strstr(text, "populated 0"))
 		return false;
-	if (epoll <= 0 && (epoll = epoll_create1(EPOLL_CLOEXEC)) > 0)
-		service_bus_wake_on(epoll);
-	/* If this fails, the next periodic look finds the cgroup empty. */
-	epoll_ctl(epoll, EPOLL_CTL_ADD, watch->events,
-		  &(struct epoll_event){ .events = EPOLLPRI | EPOLLONESHOT });
+	report_add(watch->events, EPOLLPRI);
 	return true;
+}
+
+static bool has_ended(int pidfd)
+{
+	return poll(&(struct pollfd){ .fd = pidfd, .events = POLLIN }, 1, 0) == 1;
+}
+
+/* Workers may keep the cgroup populated after the end of the main process. */
+static void main_follow(const char *unit, struct daemon_watch *watch)
+{
+	pid_t pid = (pid_t)service_bus_number(unit, "MainPID");
+
+	report_remove(&watch->main);
+	watch->main = pid > 0 ? pidfd_open(pid, 0) : -1;
+	if (watch->main > 0 && !has_ended(watch->main))
+		report_add(watch->main, EPOLLIN);
+}
+
+/*
+ * systemd takes this unit down when its processes end, but it may learn of that after this process
+ * does. So the unit is looked at until systemd has, or until it names another main process.
+ */
+static void end_await(const char *unit, struct daemon_watch *watch)
+{
+	if (is_populated(watch) && watch->main && (watch->main < 0 || !has_ended(watch->main))) {
+		watch->pause_ns = 0;
+		return;
+	}
+	main_follow(unit, watch);
+	if (watch->pause_ns < LOOK_MAX_NS)
+		watch->pause_ns = 2 * watch->pause_ns + LOOK_MIN_NS;
+	service_daemon_look_in(watch->pause_ns);
 }
 
 /* ---- daemon or helper ---- */
@@ -96,8 +135,7 @@ static bool any_has_detached(const char *unit, const struct daemon_watch *watch)
 
 static void daemon_recognize(const char *unit, struct daemon_watch *watch)
 {
-	u64 now_ns = base_clock_ns(), age_ns = now_ns - watch->since_ns;
-	u64 next_ns = now_ns + (age_ns < LOOK_MAX_NS ? age_ns + LOOK_MIN_NS : LOOK_MAX_NS);
+	u64 age_ns = base_clock_ns() - watch->since_ns;
 
 	if (watch->is_daemon)
 		return;
@@ -106,8 +144,8 @@ static void daemon_recognize(const char *unit, struct daemon_watch *watch)
 			   any_has_detached(unit, watch);
 	if (watch->is_daemon)
 		service_unit_mark(unit, UNIT_HAS_DAEMON, true);
-	else if (next_ns < due_ns)
-		due_ns = next_ns;
+	else
+		service_daemon_look_in(age_ns < LOOK_MAX_NS ? age_ns + LOOK_MIN_NS : LOOK_MAX_NS);
 }
 
 /* ---- its end ---- */
@@ -130,15 +168,16 @@ static bool is_at_rest(const char *unit, struct daemon_watch *watch)
 
 static void run_begin(const char *unit, const struct unit_state *state, struct daemon_watch *watch)
 {
-	const char *name = "";
+	const char *name;
 
 	service_daemon_forget(watch);
 	*watch = (struct daemon_watch){
 		.active_since = state->active_since, .since_ns = base_clock_ns(),
 	};
-	if (unit_is(unit, ".service") &&
-	    !strcmp(service_bus_property(unit, "RemainAfterExit"), "yes"))
-		name = service_bus_property(unit, "ControlGroup");
+	if (!unit_is(unit, ".service"))
+		return;
+	watch->remains = !strcmp(service_bus_property(unit, "RemainAfterExit"), "yes");
+	name = service_bus_property(unit, "ControlGroup");
 	if (strlen(name) > 1)
 		base_str_print(watch->cgroup, sizeof(watch->cgroup), "%s%s", assist_cgroup_root(),
 			       name);
@@ -151,6 +190,10 @@ bool service_daemon_lives(struct service *service, const char *unit, const struc
 		run_begin(unit, state, watch);
 	if (!watch->cgroup[0])
 		return true;
+	if (!watch->remains) {
+		end_await(unit, watch);
+		return true;
+	}
 	if (is_populated(watch)) {
 		/* The command of a reload has a session of its own, too. */
 		if (!strcmp(state->active, "active"))
@@ -173,6 +216,14 @@ bool service_daemon_lives(struct service *service, const char *unit, const struc
 			    "journalctl -u %s", unit, unit);
 }
 
+void service_daemon_look_in(u64 pause_ns)
+{
+	u64 next_ns = base_clock_ns() + pause_ns;
+
+	if (next_ns < due_ns)
+		due_ns = next_ns;
+}
+
 u64 service_daemon_due_ns(u64 until_ns)
 {
 	u64 earliest_ns = due_ns < until_ns ? due_ns : until_ns;
@@ -183,6 +234,7 @@ u64 service_daemon_due_ns(u64 until_ns)
 
 void service_daemon_forget(struct daemon_watch *watch)
 {
-	events_close(watch);
+	report_remove(&watch->events);
+	report_remove(&watch->main);
 	watch->cgroup[0] = 0;
 }

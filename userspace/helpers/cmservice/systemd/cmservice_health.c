@@ -188,6 +188,9 @@ static enum health_verdict member_look(struct service *service, struct member *m
 		       HEALTH_UP : HEALTH_FAILED;
 	}
 	service_crash_review(service, member->unit, &state);
+	/* No process may be left whose end the kernel would report. */
+	if (!unit_is_down(&state))
+		service_daemon_look_in(UNIT_POLL_NS);
 	if (!state.job && !strcmp(state.sub, "auto-restart")) {
 		/* A worker may exit with 0 after each piece of work. */
 		if (!strcmp(service_bus_property(member->unit, "Result"), "success")) {
