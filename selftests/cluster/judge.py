@@ -7,6 +7,7 @@ import book
 import edits
 import ledger
 import needless
+import outranked
 import past
 import staging
 import survivors
@@ -82,6 +83,17 @@ class Judge:
             if text:
                 return Finding("wrong configuration", f"on {name} {text}")
         return None
+
+    def outranked(self):
+        """The first package that stays down for one of lower priority, or None."""
+        def is_sound(node, package):
+            return (needless.TYPO not in str(self.book.possible(package)) and
+                    not self.downs.lasting(rf"node {node} (?!break \d+s$|recovery$).*"))
+
+        if "priority" not in str(self.book.ever):
+            return None
+        status = next(iter(self.world.members().values()), None)
+        return status and outranked.objection(status, is_sound)
 
     def _unexcludable(self, status):
         """Without the vote of a member whose disk has failed, a silent member may have to stay.

@@ -134,8 +134,10 @@ class Mishaps(admin.Admin):
         yield from (f"{self._here()}# {command}", "wait 15", "settle")
 
     def _hopeless_dependant(self):
-        """Its third attempt comes after 30 s."""
+        """Its third attempt comes after 30 s.  The fourth has to move p6 once more."""
         yield from (f"{node}# work break start s8 1" for node in self.nodes)
         yield from (self._file("p8"), f"{self._here()}# cmapplyconf -f -P p8.pkg",
                     "wait 40", "settle")
+        yield from [f"{node}# work mend" for node in self.nodes if node != self._owner("p6")]
+        yield "priorities"
         yield from self._delete("p8")

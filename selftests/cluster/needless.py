@@ -16,6 +16,9 @@ BRIEF_S = 4
 MARGIN_S = 20
 # Retries are at least 10 s apart.  Interruptions that are closer than this belong to one attempt.
 ROUND_S = 8
+# The pauses between retries double from this one.  Later, failure_timeout enables nodes, too.
+PAUSE_S = 10
+PAUSES = 5
 # A definition with this word can neither start nor stop.
 TYPO = "typo"
 
@@ -127,10 +130,23 @@ def _may_have_run(past, package, runs):
         for version in versions)
 
 
+def _outranks(past, package, other):
+    """In some version of the two."""
+    def ranks(name):
+        return [float(version.get("priority", ["inf"])[0]) for version in _known(past, name)]
+
+    return min(ranks(package), default=math.inf) < max(ranks(other), default=-math.inf)
+
+
+def _only_excludes(version):
+    return not TIES & set(version) - {"dependency_condition"} and all(
+        condition.upper().endswith("DOWN") for condition in version.get("dependency_condition", ()))
+
+
 def _stays_healthy(past, package):
     """Its services are all "app", which starts last and never fails by itself."""
     versions = past.versions[package]
-    return all(isinstance(version, dict) and not TIES & set(version) and
+    return all(isinstance(version, dict) and _only_excludes(version) and
                TYPO not in str(version) and len(version.get("service_name", ())) == sum(
                    command.startswith("/usr/bin/app service " + package)
                    for command in version.get("service_cmd", ())) for version in versions)
@@ -216,22 +232,57 @@ def _ends(past, package):
                   key=lambda run: run.last)
 
 
+def _keep_failing(past, package, begin, end):
+    """The other packages that have failed in all that time; none if anything has changed."""
+    # A start that hangs draws one round out.
+    if past.done(f"{CHANGES}|^fault .* break hang", begin, end):
+        return []
+    words = _broken(past, "start|started|stop", end, end) | {TYPO}
+    failing = [other for other in past.versions if other != package and
+               any(_mentions(past, other, word) for word in words)]
+    started = [run for run in past.runs if begin < run.first < end]
+    return [] if any(_may_have_run(past, other, started) for other in failing) else failing
+
+
+def _least_pause_s(past, package, failing, retries):
+    """Before the round of this retry.  Only a higher priority gets more than one."""
+    higher = [other for other in failing if _outranks(past, other, package)]
+    if not higher:
+        return math.inf
+    timeouts = {timeout for version in _known(past, higher[0])
+                for timeout in version.get("failure_timeout", ())}
+    if len(higher) > 1 or timeouts - {"600", "no_timeout"}:
+        return 0
+    return PAUSE_S * 2 ** (retries - 1) - SLACK_S
+
+
 def _interrupted_again(past, package):
-    """The first round may be a failover, and the second a retry.  The third repeats the retry."""
+    """The first round may be a failover, and each further one a retry."""
     ends = [run.last for run in _ends(past, package)]
     rounds = [end for before, end in zip([-math.inf] + ends, ends) if end > before + ROUND_S]
-    for first, second, third in zip(rounds, rounds[1:], rounds[2:]):
-        begin = first + SLACK_S
-        # A start that hangs draws one round out.
-        if past.done(f"{CHANGES}|^fault .* break hang", begin, third):
-            continue
-        words = _broken(past, "start|started|stop", third, third) | {TYPO}
-        failing = [other for other in past.versions if other != package and
-                   any(_mentions(past, other, word) for word in words)]
-        started = [run for run in past.runs if begin < run.first < third]
-        if failing and not any(_may_have_run(past, other, started) for other in failing):
-            return (f"the healthy {package} was interrupted at {past.at(second)} and again at "
-                    f"{past.at(third)}, while {failing[0]} kept failing and nothing had changed")
+    for number, first in enumerate(rounds):
+        series = rounds[number + 1:number + 1 + PAUSES]
+        for retries, (last, again) in enumerate(zip(series, series[1:]), 2):
+            failing = _keep_failing(past, package, first + SLACK_S, again)
+            if failing and again - last < _least_pause_s(past, package, failing, retries):
+                return (f"the healthy {package} was interrupted at {past.at(last)} and again at "
+                        f"{past.at(again)}, while {failing[0]} kept failing and nothing had "
+                        "changed")
+    return None
+
+
+def _made_room_too_early(past, package):
+    """Its only rival has crashed on another node, and cannot be stopped there."""
+    rivals = [other for other in past.versions if _outranks(past, other, package)]
+    for run in _ends(past, package) if len(rivals) == 1 else ():
+        crash = rf"(?!{run.machine})node\d# work break stop \w+ [12] && work kill {rivals[0]}-\S+"
+        deeds = past.done(CHANGES, run.last - MARGIN_S, run.last + SLACK_S)
+        last = max(deeds, key=lambda deed: deed.begin, default=None)
+        if (last and last.begin < run.last and re.fullmatch(crash, last.text) and
+                _mentions(past, rivals[0], last.text.split()[4]) and
+                not past.done(ACCIDENTS, last.begin - ECHO_S, last.begin - 0.01)):
+            return (f"the healthy {package} was halted at {past.at(run.last)} for {rivals[0]}, "
+                    "which was not released")
     return None
 
 
@@ -251,6 +302,7 @@ def _moved_for_brief_obstacle(past, package):
 def interruption_objection(past):
     for package in past.versions:
         if _stays_healthy(past, package) and (text := _interrupted_again(past, package) or
+                                              _made_room_too_early(past, package) or
                                               _moved_for_brief_obstacle(past, package)):
             return text
     return None

@@ -122,6 +122,32 @@ def test_interrupted_again():
     assert not objection(p2=HEALTHY + "service_name a2\nocf_agent ocf:lab:work")
 
 
+def test_pauses():
+    """a package of higher priority may interrupt a healthy one again after each longer pause"""
+    def objection(*times, more=""):
+        return needless.interruption_objection(_past(
+            (100, "node1# cmdo work break start s1 1"), KILL, runs=RAN + _moves(*times),
+            p1=(f"{FAILING}priority 10\n{more}",), p2=HEALTHY + "dependency_condition p1 = DOWN"))
+
+    assert not objection(101, 111, 131, 171, 251)
+    assert "at 111.0 s and again at 121.0 s" in objection(101, 111, 121)
+    assert "at 131.0 s and again at 151.0 s" in objection(101, 111, 131, 151)
+    assert not objection(101, 111, 121, more="failure_timeout 10")
+
+
+def test_room():
+    """a package makes room needlessly while its rival cannot be stopped"""
+    def objection(*deeds, times=(102,), node="node2"):
+        return needless.interruption_objection(_past(
+            (100, f"{node}# work break stop s1 1 && work kill p1-a"), *deeds,
+            runs=RAN + _moves(*times), p1=(FAILING + "priority 10",)))
+
+    assert "p2 was halted at 102.0 s for p1" in objection()
+    assert not objection(node="node1")
+    assert not objection((112, "down node2"), times=(115,))
+    assert not objection((101, "node2# work mend"))
+
+
 def test_neighbour():
     """a neighbour is moved needlessly for an obstacle of 4 s"""
     def objection(how, *deeds, times=(102,), victim="p1-a"):
@@ -136,4 +162,4 @@ def test_neighbour():
 
 
 TESTS = (test_obstacle, test_command, test_never_ran, test_second_reset, test_last_member,
-         test_interrupted_again, test_neighbour)
+         test_interrupted_again, test_pauses, test_room, test_neighbour)

@@ -23,6 +23,7 @@ import healer
 import hearing
 import judge
 import leaks
+import outranked
 import overrides
 import recipes
 import staging
@@ -340,6 +341,9 @@ class Player:
             self.reap(COMMAND_S)
             self.until(self.judge.quiet)
 
+    def step_priorities(self):
+        self.until(self.judge.outranked, outranked.WAIT_S)
+
     def step_secrets(self):
         leaks.search(self.world)
 
@@ -398,6 +402,7 @@ class Player:
             return
         self.faults.undo()
         self.reap(COMMAND_S)
+        self.step_priorities()
         healer.Healer(self).heal()
 
     def step_recover(self):

@@ -104,15 +104,15 @@ static const char *idle(struct sim_world *world, u32 mask, char *text, size_t si
 	for (node = 0; node < world->params.nodes; node++)
 		if (mask & (1u << node) && sim_guest_unrest(world, node))
 			return sim_guest_unrest(world, node);
+	for (node = 0; node < world->params.nodes; node++)
+		if (mask & (1u << node) && world->node[node].user.app.recovery.restless)
+			return "a package has not recovered";
 	if (world->params.placement)
 		return check_placement_rest(world, mask, text, size);
 	/* After a new view, the answer to a fail-fast may take PKG_STATUS_WAIT_NS. */
 	for (node = 0; node < world->params.nodes; node++)
 		if (mask & (1u << node) && world->node[node].user.app.service_ended)
 			return "the service of package 0 has ended, and the package is not halted";
-	for (node = 0; node < world->params.nodes; node++)
-		if (mask & (1u << node) && world->node[node].user.app.recovery.restless)
-			return "a package has not recovered";
 	for (package = 0; package < world->params.packages; package++) {
 		owners = 0;
 		for (node = 0; node < world->params.nodes; node++)

@@ -31,15 +31,24 @@ static bool holds(const struct sim_world *world, const struct conf_dependency *d
 	return d->down == !mask;
 }
 
-/* Is @other of lower priority, and needed by no package? */
-static bool gives_way(const struct conf *conf, u32 other, u32 package)
+bool check_placement_outranks(const struct conf *conf, u32 package, u32 other)
 {
+	u16 own = conf->package[package].priority, its = conf->package[other].priority;
+
+	return own && conf->package[other].type == CONF_FAILOVER && (!its || its > own);
+}
+
+/* Has @other a lower priority, and so has all that runs and needs it? @package needs none of it. */
+static bool gives_way(const struct sim_world *world, u32 other, u32 package)
+{
+	const struct conf *conf = world->mix.conf;
+
 	for (u32 p = 0; p < conf->package_count; p++)
 		each_dependency(d, &conf->package[p])
-			if (d->package == other && !d->down)
+			if (d->package == other && !d->down &&
+			    (p == package || (nodes_of(world, p) && !gives_way(world, p, package))))
 				return false;
-	return conf->package[package].priority &&
-	       conf->package[other].priority > conf->package[package].priority;
+	return check_placement_outranks(conf, package, other);
 }
 
 static bool fits(const struct sim_world *world, u32 node, u32 package, bool force)
@@ -49,7 +58,7 @@ static bool fits(const struct sim_world *world, u32 node, u32 package, bool forc
 
 	for (u32 p = 0; p < conf->package_count; p++)
 		if (p == package ||
-		    (nodes_of(world, p) >> node & 1 && !(force && gives_way(conf, p, package))))
+		    (nodes_of(world, p) >> node & 1 && !(force && gives_way(world, p, package))))
 			sum += conf->package[p].placement.weight[0];
 	return sum <= conf->cluster.node[node].placement.capacity[0];
 }
@@ -83,11 +92,21 @@ static const char *start_breaks(const struct sim_world *world, u32 node, u32 pac
 	return off_site(world->mix.conf, node, package) ? "site_preferred_manual stays" : NULL;
 }
 
+/* Such a successor does not keep its predecessor from halting. */
+static bool has_failed_stop(const struct sim_world *world, u32 package)
+{
+	for (u32 n = 0; n < world->params.nodes; n++)
+		if (nodes_of(world, package) >> n & 1 &&
+		    world->node[n].user.app.recovery.run[package].failures)
+			return true;
+	return false;
+}
+
 static const char *halt_breaks(const struct sim_world *world, u32 node, u32 package)
 {
 	for (u32 p = 0; p < world->params.packages; p++) {
 		each_dependency(d, &world->mix.conf->package[p]) {
-			if (d->package != package || d->down)
+			if (d->package != package || d->down || has_failed_stop(world, p))
 				continue;
 			if (d->location == CONF_SAME_NODE ? nodes_of(world, p) >> node & 1 :
 			    nodes_of(world, p) && !sim_mix_is_multi(world, package))
@@ -114,7 +133,7 @@ static bool could_run(const struct sim_world *world, u32 node, u32 package, bool
 
 	each_dependency(d, &conf->package[package])
 		if (!holds(world, d, node) &&
-		    !(force && d->down && gives_way(conf, d->package, package)))
+		    !(force && d->down && gives_way(world, d->package, package)))
 			return false;
 	return !world->mix.unfit[node][package] && !sim_mix_ends_halted(world, package) &&
 	       !off_site(conf, node, package) && fits(world, node, package, force);
@@ -187,7 +206,8 @@ const char *check_placement_rest(struct sim_world *world, u32 mask, char *text, 
 			if (runs == could_run(world, n, p, !runs))
 				continue;
 			snprintf(text, size, "package %u %s on n%u", p,
-				 runs ? "must not run" : "is down but could run", n + 1);
+				 runs ? "must not run" : could_run(world, n, p, false) ?
+				 "is down but could run" : "is down for a lower one", n + 1);
 			return text;
 		}
 	}

@@ -22,6 +22,14 @@ static bool stop_works(const struct sim_recovery_run *run, u64 when_ns)
 	return !run->stop_broken && !run->typo && run->blocked_ns <= when_ns;
 }
 
+static bool is_outranked(const struct sim_world *world, u16 package)
+{
+	for (u16 p = 0; p < world->params.packages; p++)
+		if (check_placement_outranks(world->mix.conf, p, package))
+			return true;
+	return false;
+}
+
 static void evacuation_check(struct sim_world *world, u32 node, u16 package)
 {
 	struct sim_recovery *state = own(world, node);
@@ -33,27 +41,29 @@ static void evacuation_check(struct sim_world *world, u32 node, u16 package)
 	if (!needed)
 		check_fail(world, NEEDLESS, "n%u: package %u is moved for an obstacle that passes",
 			   node + 1, package);
-	if (world->recovery[package].returned_epoch == world->node[node].user.epoch)
+	if (world->recovery[package].returned_epoch == world->node[node].user.epoch &&
+	    !is_outranked(world, package))
 		check_fail(world, NEEDLESS, "n%u: package %u is evacuated again after its start "
 			   "has failed elsewhere", node + 1, package);
 	state->evacuated_ns = world->now_ns;
 }
 
-/* Package 0 has the higher priority. Its first round, and then one retry, may move the other. */
-static void drag_check(struct sim_world *world, u32 node, const struct pkg *pkg)
+void check_recovery_changed(struct sim_world *world, u32 node, const struct pkg *pkg, u16 package)
 {
-	struct sim_recovery_past *past = &world->recovery[0];
-	u64 epoch = world->node[node].user.epoch;
-	struct pkg_status status;
+	struct sim_recovery *state = own(world, node);
+	struct pkg_status status, other;
+	bool was_up = state->is_up[package];
 
-	pkg_status_get(pkg, 0, &status);
-	if (status.retries <= past->halt_retries || status.node || world->nemesis.over)
+	pkg_status_get(pkg, package, &status);
+	state->is_up[package] = status.state == PKG_STARTING || status.state == PKG_RUNNING;
+	if (!was_up || status.state != PKG_HALTING || !status.fact.by ||
+	    (status.why != PKG_WHY_EXCLUDED && status.why != PKG_WHY_CAPACITY &&
+	     status.why != PKG_WHY_DRAGGED))
 		return;
-	if (past->dragged_epoch == epoch && past->dragged_run != status.run)
-		check_fail(world, NEEDLESS, "n%u: a second retry of package 0 halts package 1",
-			   node + 1);
-	past->dragged_epoch = epoch;
-	past->dragged_run = status.run;
+	pkg_status_get(pkg, (u16)(status.fact.by - 1), &other);
+	if (other.recovery)
+		check_fail(world, NEEDLESS, "n%u: package %u makes room for package %u, which "
+			   "could not be stopped", node + 1, package, status.fact.by - 1);
 }
 
 void check_recovery_script(struct sim_world *world, u32 node, const struct pkg *pkg,
@@ -76,15 +86,11 @@ void check_recovery_script(struct sim_world *world, u32 node, const struct pkg *
 			past->reset_run = 0;
 		return;
 	}
-	if (run->failures) {
-		past->halt_retries = status.retries;
+	if (run->failures)
 		return;
-	}
 	run->commanded = action->why == PKG_WHY_ADMIN;
 	if (action->why == PKG_WHY_EVACUATION)
 		evacuation_check(world, node, action->package);
-	if (action->why == PKG_WHY_DRAGGED)
-		drag_check(world, node, pkg);
 }
 
 /* Return: why the reset was not needed or could not help; or NULL. */

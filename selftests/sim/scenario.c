@@ -67,7 +67,7 @@ void scenario_params(const struct scenario *scenario, struct sim_params *params,
 	params->lun = scenario->arbiter & SCENARIO_LUN;
 	if (scenario->arbiter & SCENARIO_ISOLATION)
 		params->isolation_ns = SIM_ISOLATION_TIMEOUTS * params->timeout_ns;
-	params->packages = SIM_PACKAGES_MAX;
+	params->packages = SIM_PACKAGES;
 	params->interval_ns = params->timeout_ns /
 			      (scenario->intervals ? scenario->intervals : 20);
 	params->safety_ns = 8 * params->timeout_ns;

@@ -135,6 +135,8 @@ static int run_one(const struct options *options, u64 seed, const struct scenari
 	params.placement = options->placement;
 	if (params.placement)
 		params.converge_ns += 3 * SIM_MIX_REST_NS;
+	if (params.placement && params.recovery)
+		params.packages = SIM_PACKAGES_MAX;
 	params.holds |= options->holds;
 	params.replicas = options->replicas;
 	if (params.replicas) {
@@ -204,6 +206,7 @@ static int usage(FILE *out, int code)
 		"  --holds        the same, and nodes ask pure/hold for things\n"
 		"  --replicas     pure/pkg and pure/attr run a replicated database\n"
 		"  --recovery     pure/pkg with recovery_policy automatic; halts and starts fail\n"
+		"                 with --placement: tiers, exclusions and full nodes\n"
 		"  --guests       the packages migrate; also with --placement\n"
 		"  --isolation    every world has an ISOLATION_TIMEOUT\n"
 		"  --returns      only worlds in which lost nodes return at a random moment\n"

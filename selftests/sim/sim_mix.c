@@ -61,6 +61,30 @@ static void prefer(struct sim_rng *rng, struct conf *conf, u32 from, u32 to)
 			.package = (u16)to, .away = kind != 0 };
 }
 
+bool sim_mix_has_tiers(const struct sim_params *params)
+{
+	return params->placement && params->recovery;
+}
+
+/* Packages 0 to 3 form a chain. One of them excludes package 4, and package 5 only takes room. */
+static void tiers_configure(struct sim_rng *rng, const struct sim_params *params, struct conf *conf)
+{
+	u32 ranking = sim_rng_below(rng, 3);	/* equal, predecessors first, successors first */
+	u32 rival = sim_rng_below(rng, 4);
+	enum conf_location apart = sim_rng_below(rng, 4) ? CONF_SAME_NODE : CONF_ALL_NODES;
+
+	for (u32 p = 0; p < params->packages; p++) {
+		conf->package[p].placement.weight[0] = sim_rng_below(rng, 3);
+		conf->package[p].priority = (u16)(p > 3 ? 5 + 40 * sim_rng_below(rng, 2) + p :
+						  ranking == 2 ? 30 - p : ranking * (20 + p));
+	}
+	for (u32 p = 1; p < 4; p++)
+		depend(conf, p, p - 1, ranking != 2 && sim_rng_below(rng, 2) ? CONF_ANY_NODE :
+		       CONF_SAME_NODE, false);
+	depend(conf, 4, rival, apart, true);
+	depend(conf, rival, 4, apart, true);
+}
+
 void sim_mix_configure(const struct sim_params *params, struct conf *conf)
 {
 	struct sim_rng rng;
@@ -75,6 +99,10 @@ void sim_mix_configure(const struct sim_params *params, struct conf *conf)
 		conf->cluster.node[n].id = (u16)(n + 1);
 		conf->cluster.node[n].placement.site_number = (u8)(1 + n % 2);
 		conf->cluster.node[n].placement.capacity[0] = 2 + sim_rng_below(&rng, 4);
+	}
+	if (sim_mix_has_tiers(params)) {
+		tiers_configure(&rng, params, conf);
+		return;
 	}
 	for (u32 p = 0; p < params->packages; p++) {
 		struct conf_package *package = &conf->package[p];
@@ -103,7 +131,7 @@ bool sim_mix_is_multi(const struct sim_world *world, u32 package)
 
 bool sim_mix_ends_halted(const struct sim_world *world, u32 package)
 {
-	return world->params.seed % 7 == package;
+	return world->params.seed % 7 == package && !sim_mix_has_tiers(&world->params);
 }
 
 static bool command(struct sim_world *world, u32 node, enum pkg_op op, u32 package, u32 where,
@@ -131,6 +159,16 @@ static bool mend(struct sim_world *world, u32 node, u32 package, const struct pk
 	return !status->auto_run && command(world, node, PKG_OP_ENABLE, package, 0, event);
 }
 
+static bool subnet_flip(struct sim_world *world, u32 node, u32 package, struct pkg_event *event)
+{
+	*event = (struct pkg_event){ PKG_NEED_CHANGE, .need = {
+		(u16)package, PKG_NEED_SUBNET, world->mix.unfit[node][package] } };
+	world->mix.unfit[node][package] = !event->need.met;
+	sim_trace(world, node, "subnet", "of package %u is %s", package,
+		  event->need.met ? "back" : "lost");
+	return true;
+}
+
 bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 		   struct pkg_event *event)
 {
@@ -146,6 +184,9 @@ bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 	package = sim_rng_below(&rng, world->params.packages);
 	if (!sim_user_view(world, node) || !pkg_admin_room(pkg) || user->leaving)
 		return false;
+	/* With tiers nobody helps: a command could hide that the cluster has given up. */
+	if (world->nemesis.over && sim_mix_has_tiers(&world->params))
+		return false;
 	if (world->nemesis.over) {
 		for (u16 n = 1; n <= world->params.nodes; n++)
 			if (pkg_in_standby(pkg, n))
@@ -155,6 +196,8 @@ bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 	}
 	world->mix.changed_ns = world->now_ns;
 	kind = sim_rng_below(&rng, 25 * world->params.nodes);
+	if (sim_mix_has_tiers(&world->params))
+		return !kind && subnet_flip(world, node, package, event);
 	where = sim_rng_below(&rng, 2) * (1 + sim_rng_below(&rng, world->params.nodes));
 	if (where && (kind == 20 || (kind > 20 && kind < 24 && pkg_in_standby(pkg, (u16)where))))
 		return command(world, node, kind == 20 ? PKG_OP_STANDBY : PKG_OP_RESUME, 0, where,
@@ -172,17 +215,12 @@ bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 		event->admin.manual.restart = true;
 		return true;
 	}
-	if (kind > (world->mix.unfit[node][package] ? 10 : 6))
-		return false;
-	*event = (struct pkg_event){ PKG_NEED_CHANGE, .need = {
-		(u16)package, PKG_NEED_SUBNET, world->mix.unfit[node][package] } };
-	world->mix.unfit[node][package] = !event->need.met;
-	sim_trace(world, node, "subnet", "of package %u is %s", package,
-		  event->need.met ? "back" : "lost");
-	return true;
+	return kind <= (world->mix.unfit[node][package] ? 10 : 6) &&
+	       subnet_flip(world, node, package, event);
 }
 
 bool sim_mix_is_ready(const struct sim_world *world, u32 node, u32 package)
 {
-	return world->node[node].user.incarnation >> 2 * package & 3;
+	return world->node[node].user.incarnation >> 2 * package & 3 ||
+	       sim_mix_has_tiers(&world->params);
 }

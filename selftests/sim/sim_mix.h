@@ -27,6 +27,7 @@ struct sim_seen {
 
 /**
  * struct sim_mix
+ * @reset: the last incarnation that a package took down
  * @ordered: starts of the first package by an administrator
  * @busy: a script runs; valid while check.owner has the package on that node
  * @unfit: the node lacks the package's subnet; that may outlast the faults
@@ -34,6 +35,7 @@ struct sim_seen {
 struct sim_mix {
 	const struct conf *conf;
 	u64 changed_ns;
+	u64 reset[SIM_NODES_MAX];
 	u32 ordered;
 	bool busy[SIM_NODES_MAX][SIM_PACKAGES_MAX];
 	bool unfit[SIM_NODES_MAX][SIM_PACKAGES_MAX];
@@ -42,6 +44,8 @@ struct sim_mix {
 
 /* sim_mix.c */
 void sim_mix_configure(const struct sim_params *params, struct conf *conf);
+/* With --recovery: a chain, an exclusion and full nodes, while starts and stops fail. */
+bool sim_mix_has_tiers(const struct sim_params *params);
 bool sim_mix_is_multi(const struct sim_world *world, u32 package);
 /* The verdict of the standby check; it is drawn for each incarnation. */
 bool sim_mix_is_ready(const struct sim_world *world, u32 node, u32 package);
@@ -61,6 +65,7 @@ void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 		      const struct pkg_action *action);
 
 /* check_placement.c */
+bool check_placement_outranks(const struct conf *conf, u32 package, u32 other);
 void check_placement_script(struct sim_world *world, u32 node, u32 package, bool start);
 /* Why the packages on the nodes in @mask are not as they should be at rest, or NULL. */
 const char *check_placement_rest(struct sim_world *world, u32 mask, char *text, size_t size);

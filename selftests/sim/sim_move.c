@@ -18,7 +18,7 @@ static bool has_old_files(const struct sim_world *world, u32 node, u32 package)
 {
 	struct sim_rng rng;
 
-	sim_rng_init(&rng, world->params.seed, FILES_STREAM + node * SIM_PACKAGES_MAX + package);
+	sim_rng_init(&rng, world->params.seed, FILES_STREAM + node * SIM_PACKAGES + package);
 	return !world->nemesis.over && sim_rng_below(&rng, 2);
 }
 

@@ -66,7 +66,7 @@ void sim_params_plain(struct sim_params *params, u64 seed, u32 nodes, bool arbit
 	params->nodes = nodes;
 	params->first = nodes;
 	params->arbiter = arbiter;
-	params->packages = nodes < SIM_PACKAGES_MAX ? nodes : SIM_PACKAGES_MAX;
+	params->packages = nodes < SIM_PACKAGES ? nodes : SIM_PACKAGES;
 	params->paths = 1;
 	params->interval_ns = 100 * SIM_NS_PER_MS;
 	params->timeout_ns = SIM_NS_PER_S;

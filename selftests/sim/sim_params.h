@@ -11,7 +11,9 @@
 #include "sim_rng.h"
 
 #define SIM_NODES_MAX		7
-#define SIM_PACKAGES_MAX	4
+#define SIM_PACKAGES		4
+/* Only worlds with tiers have more. */
+#define SIM_PACKAGES_MAX	6
 #define SIM_THINGS_MAX		2
 #define SIM_ISOLATION_TIMEOUTS	24	/* ISOLATION_TIMEOUT in scenarios */
 

@@ -19,8 +19,6 @@ static struct pkg *memory[SIM_NODES_MAX];
 static struct conf *conf;
 /* The view that the library of a node acts on. */
 static struct core_view acts_on[SIM_NODES_MAX];
-/* The last incarnation that a package took down. */
-static u64 reset[SIM_NODES_MAX];
 /* The run that cmsrvassistd has prepared; 0: none. */
 static u32 prepared[SIM_NODES_MAX][CONF_PACKAGES_MAX];
 static bool silent[SIM_NODES_MAX][CORE_NODE_ID_MAX + 1];
@@ -181,7 +179,7 @@ static void reset_node(struct sim_world *world, u32 node, const struct pkg_actio
 	sim_trace(world, node, "reset", "package %u, resets %u", action->package, status.resets);
 	for (i = 0; i < view->count; i++)
 		if (view->member[i].id != node + 1 &&
-		    view->member[i].incarnation != reset[view->member[i].id - 1])
+		    view->member[i].incarnation != world->mix.reset[view->member[i].id - 1])
 			others++;
 	if (world->params.recovery)
 		check_recovery_reset(world, node, pkg_of(node), action->package);
@@ -192,7 +190,7 @@ static void reset_node(struct sim_world *world, u32 node, const struct pkg_actio
 	if (status.resets > RESET_LIMIT + world->mix.ordered && !shuts_down)
 		check_fail(world, "fail-fast has an end", "n%u: reset %u by package %u", node + 1,
 			   status.resets, action->package);
-	reset[node] = world->node[node].user.incarnation;
+	world->mix.reset[node] = world->node[node].user.incarnation;
 	sim_node_panic(world, node);
 }
 
@@ -220,8 +218,13 @@ static void act(struct sim_world *world, u32 node, const struct pkg_action *acti
 		result(world, node, action);
 		break;
 	case PKG_CHANGED:
-		world->mix.changed_ns = world->now_ns;
+		/* The record of a package that runs on may only note the age of its reset. */
+		if (!world->params.recovery || action->state != PKG_RUNNING ||
+		    world->mix.seen[node][action->package].state != PKG_RUNNING)
+			world->mix.changed_ns = world->now_ns;
 		sim_move_changed(world, node, pkg_of(node), action);
+		if (world->params.recovery)
+			check_recovery_changed(world, node, pkg_of(node), action->package);
 		sim_trace(world, node, "record", "package %u %s on n%u run %u", action->package,
 			  pkg_state_name(action->state), action->node, action->run);
 		break;

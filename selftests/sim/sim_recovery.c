@@ -23,7 +23,7 @@ static bool has_faults(const struct sim_world *world)
 
 enum sim_recovery_plot sim_recovery_plot(const struct sim_params *params)
 {
-	if (!params->recovery || params->healthy || params->packages < 2)
+	if (!params->recovery || params->placement || params->healthy || params->packages < 2)
 		return SIM_PLOT_NONE;
 	return (enum sim_recovery_plot)(params->seed % SIM_PLOTS);
 }
@@ -86,6 +86,9 @@ void sim_recovery_outcome(struct sim_world *world, u32 node, struct pkg_event *d
 	struct sim_recovery_run *run = &own(world, node)->run[done->done.package];
 	struct sim_rng rng;
 
+	/* A halt has overtaken this start. */
+	if (done->type == PKG_START_DONE && run->failures)
+		return;
 	sim_rng_init(&rng, world->params.seed ^ world->now_ns, STREAM + node);
 	if (done->type == PKG_START_DONE)
 		start_end(world, node, &rng, done);
@@ -164,8 +167,8 @@ bool sim_recovery_event(struct sim_world *world, u32 node, const struct pkg *pkg
 	state->restless = false;
 	for (u16 p = 0; p < world->params.packages; p++) {
 		pkg_status_get(pkg, p, &status);
-		state->restless |= status.state != PKG_RUNNING || status.disabled[0] ||
-				   !status.auto_run;
+		state->restless |= status.disabled[0] || !status.auto_run || status.recovery ||
+				   (status.state != PKG_RUNNING && !world->params.placement);
 		if (status.recovery == PKG_RECOVERY_EVACUATE && !state->run[p].evacuates_ns)
 			state->run[p].evacuates_ns = world->now_ns;
 		if (happens || !may_ask)

@@ -40,6 +40,7 @@ struct sim_recovery {
 	u64 command;		/* the id of the last move */
 	bool corrected;		/* this node's configuration no longer has the typo */
 	bool synced;
+	bool is_up[SIM_PACKAGES_MAX];	/* by the last record that the node has seen */
 	bool restless;		/* a record is not "running", or has a disabled node */
 };
 
@@ -47,15 +48,13 @@ struct sim_recovery {
  * struct sim_recovery_past - what has happened to a package on any node
  * @moved: a command has moved it, so it may be left to the administrator
  * @reset_run: this run has reset a node, and no start has succeeded since; 0: none
- * @dragged_run, @dragged_epoch: the start before the retry that has last halted another package
  * @returned_epoch: in this view its start has failed after an evacuation
- * @halt_retries: so many of its retries have only repeated a stop
  * @evacuated: its present start follows an evacuation
  */
 struct sim_recovery_past {
 	bool has_run, moved, evacuated;
-	u32 reset_run, dragged_run, halt_retries;
-	u64 dragged_epoch, returned_epoch;
+	u32 reset_run;
+	u64 returned_epoch;
 };
 
 enum sim_recovery_plot sim_recovery_plot(const struct sim_params *params);
@@ -66,7 +65,8 @@ void sim_recovery_outcome(struct sim_world *world, u32 node, struct pkg_event *d
 bool sim_recovery_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 			struct pkg_event *event);
 
-/* check_recovery.c: the properties of a start or halt that begins, and of a reset. */
+/* check_recovery.c: the properties of a new record, of a start or halt, and of a reset. */
+void check_recovery_changed(struct sim_world *world, u32 node, const struct pkg *pkg, u16 package);
 void check_recovery_script(struct sim_world *world, u32 node, const struct pkg *pkg,
 			   const struct pkg_action *action);
 void check_recovery_reset(struct sim_world *world, u32 node, const struct pkg *pkg, u16 package);

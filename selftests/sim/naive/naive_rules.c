@@ -363,6 +363,16 @@ static bool goes_anyway(const struct setup *c, int p, int culprit, bool culprit_
 	return p == culprit;
 }
 
+/* A package that the reset brings back has a higher priority than @p. */
+static bool outweighed(const struct setup *c, int p, int culprit, struct places without)
+{
+	each_package(q, c)
+		if ((q == culprit || naive_needs(c, q, culprit)) && without.at[q] &&
+		    naive_outranks(c, q, p))
+			return true;
+	return false;
+}
+
 /* The quorum needs it, or a package that runs there would run nowhere without it. */
 static bool indispensable(const struct setup *c, const struct state *s, int culprit, int node)
 {
@@ -377,7 +387,8 @@ static bool indispensable(const struct setup *c, const struct state *s, int culp
 	without = naive_plan(c, &t);
 	each_package(p, c)
 		if (c->list[p][1] && with.at[p] && (with.at[p] == node || s->runs.at[p] == node) &&
-		    !without.at[p] && !goes_anyway(c, p, culprit, without.at[culprit]))
+		    !without.at[p] && !goes_anyway(c, p, culprit, without.at[culprit]) &&
+		    !outweighed(c, p, culprit, without))
 			return true;
 	return false;
 }

@@ -320,7 +320,7 @@ static void the_next_package_that_cannot_leave_is_named(void **state)
 	assert_int_equal(status(WEB).blocker, DB + 1);
 }
 
-static void a_dependent_keeps_the_node_only_if_it_could_run_there_afterwards(void **state)
+static void a_dependent_keeps_no_node_because_it_is_down_until_the_reset(void **state)
 {
 	for (int same_node = 0; same_node <= 1; same_node++) {
 		begin(2);
@@ -330,32 +330,7 @@ static void a_dependent_keeps_the_node_only_if_it_could_run_there_afterwards(voi
 		conf->package[NEIGHBOUR].node_count = 1;
 		form();
 		crash_with_broken_stop(1);
-		assert_int_equal(w.node[1].toc, same_node);
-	}
-}
-
-/* Whether a retry has failed shows while the package has no node. */
-static void a_retry_that_has_moved_a_package_fails_only_by_its_own_fault(void **state)
-{
-	for (u16 failing = WEB; failing <= NEIGHBOUR; failing++) {
-		begin(2);
-		needs(WEB, NEIGHBOUR);
-		conf->package[WEB].priority = 10;
-		conf->package[NEIGHBOUR].priority = 20;
-		form();
-		w.starts_end[2][WEB] = PKG_RESTART;
-		service_exit(1, WEB, 0);
-		pass(5);
-		assert_runs(NEIGHBOUR, 2);
-		w.starts_end[2][WEB] = PKG_OK;
-		need(2, WEB, PKG_NEED_START, false);
-		pass(10);
-		assert_runs(WEB, 1);
-		assert_runs(NEIGHBOUR, 1);
-		service_exit(1, failing, 0);
-		pass(2);
-		assert_int_equal(status(WEB).state, PKG_HALTED);
-		assert_int_equal(status(WEB).displaces_none, failing == WEB);
+		assert_true(w.node[1].toc);
 	}
 }
 
@@ -440,8 +415,7 @@ int main(void)
 		cmocka_unit_test(the_reset_awaits_the_start_of_an_evacuated_package),
 		cmocka_unit_test(a_neighbour_that_is_still_starting_has_come_back_too),
 		cmocka_unit_test(the_next_package_that_cannot_leave_is_named),
-		cmocka_unit_test(a_dependent_keeps_the_node_only_if_it_could_run_there_afterwards),
-		cmocka_unit_test(a_retry_that_has_moved_a_package_fails_only_by_its_own_fault),
+		cmocka_unit_test(a_dependent_keeps_no_node_because_it_is_down_until_the_reset),
 		cmocka_unit_test(at_a_stop_of_cmcld_only_the_quorum_counts),
 		cmocka_unit_test(a_stop_of_cmcld_takes_over_a_halt_that_has_failed_under_a_command),
 		cmocka_unit_test(a_coordinator_gives_nothing_up_while_a_member_stays),

@@ -229,89 +229,7 @@ static void a_second_node_that_fails_in_the_same_way_is_not_reset(void **state)
 	assert_true(w.node[3].toc);
 }
 
-/* ---- attempts that have failed ---- */
-
-static u32 neighbour_starts(void)
-{
-	return w.node[1].starts[NEIGHBOUR] + w.node[2].starts[NEIGHBOUR] +
-	       w.node[3].starts[NEIGHBOUR];
-}
-
-static void web_starts_nowhere(u16 nodes, enum conf_recovery_policy policy, u64 failure_timeout_ns)
-{
-	begin(nodes);
-	needs(WEB, NEIGHBOUR);
-	conf->package[WEB].priority = 10;
-	conf->package[NEIGHBOUR].priority = 20;
-	conf->package[WEB].recovery_policy = policy;
-	conf->package[WEB].failure_timeout_ns = failure_timeout_ns;
-	form();
-	for (u16 node = 1; node <= nodes; node++)
-		w.starts_end[node][WEB] = PKG_RESTART;
-	service_exit(1, WEB, 0);
-	pass(200);
-}
-
-static void only_one_retry_moves_the_package_that_it_needs(void **state)
-{
-	for (u16 nodes = 2; nodes <= 3; nodes++) {
-		web_starts_nowhere(nodes, CONF_RECOVERY_AUTOMATIC, 0);
-		assert_int_equal(neighbour_starts(), nodes + 1);
-		assert_true(status(WEB).displaces_none);
-		assert_true(w.node[1].starts[WEB] >= 5);
-		w.starts_end[1][WEB] = PKG_OK;
-		pass(160);
-		assert_runs(WEB, 1);
-		assert_int_equal(neighbour_starts(), nodes + 1);
-	}
-}
-
-static void the_same_holds_if_its_service_fails_after_each_start(void **state)
-{
-	u32 starts = 0;
-
-	begin(3);
-	needs(WEB, NEIGHBOUR);
-	conf->package[WEB].priority = 10;
-	conf->package[NEIGHBOUR].priority = 20;
-	form();
-	w.halt_ns = 300 * MS;
-	for (int second = 0; second < 400; second++) {
-		if (status(WEB).state == PKG_RUNNING)
-			service_exit(status(WEB).node, WEB, 0);
-		pass(1);
-	}
-	for (u16 node = 1; node <= 3; node++)
-		starts += w.node[node].starts[WEB];
-	assert_true(starts >= 7);
-	assert_int_equal(neighbour_starts(), 4);
-}
-
-static void failure_timeout_moves_it_only_once_too(void **state)
-{
-	web_starts_nowhere(2, CONF_RECOVERY_MANUAL, 20000 * MS);
-	assert_true(neighbour_starts() <= 3);
-	assert_true(w.node[1].starts[WEB] + w.node[2].starts[WEB] >= 8);
-}
-
-static void a_change_lets_a_retry_move_it_again(void **state)
-{
-	for (int change = 0; change < 3; change++) {
-		web_starts_nowhere(2, CONF_RECOVERY_AUTOMATIC, 0);
-		w.starts_end[2][WEB] = PKG_OK;
-		pass(5);
-		assert_runs(WEB, 0);
-		conf->cluster.generation += change == 0;
-		for (u16 node = 1; node <= 2; node++)
-			pkg_configure(w.node[node].pkg, conf);
-		if (change == 1)
-			world_notice();
-		if (change == 2)
-			assert_int_equal(ask(1, PKG_OP_ENABLE, "web", 0), PKG_DONE);
-		pass(3);
-		assert_runs(WEB, 2);
-	}
-}
+/* ---- evacuations that have failed ---- */
 
 static void a_neighbour_that_has_come_back_is_not_evacuated_again(void **state)
 {
@@ -416,10 +334,6 @@ int main(void)
 		cmocka_unit_test(a_stop_that_works_after_the_evacuation_saves_the_node),
 		cmocka_unit_test(a_stop_that_has_waited_until_its_timeout_needs_no_pause),
 		cmocka_unit_test(a_second_node_that_fails_in_the_same_way_is_not_reset),
-		cmocka_unit_test(only_one_retry_moves_the_package_that_it_needs),
-		cmocka_unit_test(the_same_holds_if_its_service_fails_after_each_start),
-		cmocka_unit_test(failure_timeout_moves_it_only_once_too),
-		cmocka_unit_test(a_change_lets_a_retry_move_it_again),
 		cmocka_unit_test(a_neighbour_that_has_come_back_is_not_evacuated_again),
 		cmocka_unit_test(a_later_failure_may_evacuate_that_neighbour_again),
 		cmocka_unit_test(the_last_member_powers_off_without_a_reset),

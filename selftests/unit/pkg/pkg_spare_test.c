@@ -92,6 +92,39 @@ static void a_neighbour_needs_a_package_with_only_this_node(void **state)
 	assert_verdicts("NNNN");
 }
 
+static void only_a_lower_priority_does_not_keep_the_node(void **state)
+{
+	static const struct {
+		u16 web, neighbour;
+		const char *verdicts;
+	} cases[] = {
+		{ 10, 20, "SSSN" }, { 10, 0, "SSSN" }, { 20, 10, "NNNN" }, { 0, 10, "NNNN" },
+	};
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		begin(2);
+		conf->package[WEB].priority = cases[i].web;
+		conf->package[NEIGHBOUR].priority = cases[i].neighbour;
+		form();
+		assert_int_equal(ask(1, PKG_OP_DISABLE, "neighbour", 2), PKG_DONE);
+		assert_verdicts(cases[i].verdicts);
+	}
+}
+
+static void the_priority_of_a_dependent_counts_if_it_would_run(void **state)
+{
+	begin(2);
+	package_add("db")->priority = 10;
+	conf->package[NEIGHBOUR].priority = 20;
+	conf->package[WEB].priority = 30;
+	needs(DB, WEB);
+	form();
+	assert_int_equal(ask(1, PKG_OP_DISABLE, "neighbour", 2), PKG_DONE);
+	assert_verdicts("SSSN");
+	assert_int_equal(ask(1, PKG_OP_DISABLE, "db", 2), PKG_DONE);
+	assert_verdicts("NNNN");
+}
+
 static void capacity_set(u32 of_node_2)
 {
 	conf->cluster.placement.capacities.count = 1;
@@ -215,6 +248,8 @@ int main(void)
 		cmocka_unit_test(a_neighbour_is_disabled_elsewhere),
 		cmocka_unit_test(a_neighbour_has_only_this_node),
 		cmocka_unit_test(a_neighbour_needs_a_package_with_only_this_node),
+		cmocka_unit_test(only_a_lower_priority_does_not_keep_the_node),
+		cmocka_unit_test(the_priority_of_a_dependent_counts_if_it_would_run),
 		cmocka_unit_test(a_neighbour_does_not_fit_elsewhere),
 		cmocka_unit_test(a_neighbour_would_displace_a_package_of_another_node),
 		cmocka_unit_test(the_other_node_fails_the_checks),

@@ -262,7 +262,6 @@ enum pkg_status_word {
  * @retry_s: the pause before the next attempt under recovery_policy automatic; 0: none follows
  * @reset_pending: its node is to be reset if the stop goes on failing and no guard objects
  * @untried: it is not up, and has never run with the definition of its last start
- * @displaces_none: no other package is halted for its next retry, because that has failed before
  * @role, @score: of the instance of a package of replicas (conf/conf_replica.h)
  */
 struct pkg_status {
@@ -291,7 +290,7 @@ struct pkg_status {
 	u16 blocker;
 	u16 retry_s;
 	u8 retries;
-	bool reset_pending, untried, displaces_none;
+	bool reset_pending, untried;
 	u16 resets;
 	u32 failing;
 	struct pkg_obstacle waits;

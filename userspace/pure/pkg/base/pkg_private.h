@@ -60,6 +60,7 @@ struct pkg_slot {
 	u16 drained, tried;		/* see pkg_drain_seen() */
 	u16 avoid;			/* refused last */
 	u64 avoid_until_ns;
+	u8 refusals;			/* since it last ran */
 	struct pkg_heir heir;
 	u64 queue_wait_ns;		/* see pkg_writes_queue_set() */
 	u64 heirless_ns;		/* its halt hangs: when no other node could last take it */

@@ -61,7 +61,7 @@ static bool plan_expects(const struct pkg_slot *slot, const struct pkg_record *n
 	if (!slot->known)
 		return true;
 	if (r->auto_run != next->auto_run || r->target != next->target ||
-	    r->migration != next->migration ||
+	    r->migration != next->migration || r->recovery != next->recovery ||
 	    (r->owed && !next->owner && !next->owed) ||
 	    memcmp(r->disabled, next->disabled, sizeof(r->disabled)))
 		return false;
@@ -221,8 +221,7 @@ static void start_failed(struct pkg *pkg, struct pkg_slot *slot, struct pkg_reco
 	goes_back = goes_back || pkg_retry_elsewhere(pkg, n, next);
 	switch (slot->report.outcome) {
 	case PKG_UNABLE:
-		slot->avoid = node;
-		slot->avoid_until_ns = pkg->now_ns + PKG_AVOID_NS;
+		pkg_retry_refused(pkg, slot, node);
 		pkg_record_release(next, PKG_WHY_REFUSED);
 		return;
 	case PKG_RESTART:
@@ -421,7 +420,7 @@ static void decide(struct pkg *pkg, u16 n)
 	changed = pkg_multi_follow(pkg, n, &next) || changed;
 	changed = pkg_reset_age(pkg, n, &next) || changed;
 	changed = pkg_bar_decide(pkg, n, &next) || changed;
-	changed = pkg_attempt_decide(pkg, n, &next) || changed;
+	changed = pkg_attempt_decide(pkg, &next) || changed;
 	if (changed) {
 		pkg_propose(pkg, n, &next);
 	} else if (obsolete(pkg, n, &next)) {

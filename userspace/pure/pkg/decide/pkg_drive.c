@@ -8,6 +8,7 @@
 #include "pkg_failback.h"
 #include "pkg_recall.h"
 #include "pkg_restart.h"
+#include "pkg_room.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
@@ -33,33 +34,13 @@ static bool amendable(const struct pkg *pkg, const struct pkg_slot *slot)
 	return slot->pending && slot->round == pkg->round && !slot->proposed_delete;
 }
 
-/* The record of a package that is retried says that it displaces others.  Return: it does now. */
-static bool displacement_note(struct pkg *pkg, const struct pkg_goal *goal)
-{
-	u16 n = pkg->settings[goal->by].slot;
-	const struct pkg_record *r = pkg_move_record(pkg, goal->by);
-
-	/* After the failure of a service the others are halted while the package still halts. */
-	if ((goal->why != PKG_WHY_DRAGGED && goal->why != PKG_WHY_EXCLUDED &&
-	     goal->why != PKG_WHY_CAPACITY) ||
-	    r->state == PKG_STARTING || r->state == PKG_RUNNING ||
-	    (r->attempts & (PKG_ATTEMPT_RETRY | PKG_ATTEMPT_DISPLACED)) != PKG_ATTEMPT_RETRY)
-		return true;
-	if (pkg_may_propose(pkg, n))
-		propose_planned(pkg, n, r);
-	if (!amendable(pkg, &pkg->slot[n]))
-		return false;
-	pkg->slot[n].proposed.attempts |= PKG_ATTEMPT_DISPLACED;
-	return true;
-}
-
 static void halt(struct pkg *pkg, u16 package, u16 position)
 {
 	u16 n = pkg_slot_on(&pkg->settings[package], pkg->view.member[position].id);
 	struct pkg_goal *goal = &pkg->plan.goal[package];
 	struct pkg_record next;
 
-	if (n == PKG_NOBODY || !displacement_note(pkg, goal) || !pkg_may_propose(pkg, n))
+	if (n == PKG_NOBODY || !pkg_may_propose(pkg, n))
 		return;
 	next = pkg->slot[n].record;
 	if ((next.state != PKG_STARTING && next.state != PKG_RUNNING) ||
@@ -156,13 +137,15 @@ void pkg_drive(struct pkg *pkg, bool quiet)
 {
 	struct pkg_plan *plan = &pkg->plan;
 	bool gathered = pkg_move_gather(pkg);
+	struct pkg_room room = { .known = false };
 
 	if (!plan->valid || pkg->now_ns >= plan->until_ns ||
 	    (plan->stale && (quiet || pkg->now_ns >= plan->made_ns + PKG_REPLAN_NS)))
 		pkg_plan_make(pkg);
 	for (u16 i = 0; i < pkg->settings_count; i++)
 		for (u64 set = plan->goal[i].now & ~plan->goal[i].keep; set; set &= set - 1)
-			halt(pkg, i, pkg_set_first(set));
+			if (!pkg_room_waits(pkg, &room, i))
+				halt(pkg, i, pkg_set_first(set));
 	for (u16 i = 0; i < pkg->settings_count; i++) {
 		const struct pkg_goal *goal = &plan->goal[pkg->by_turn[i]];
 

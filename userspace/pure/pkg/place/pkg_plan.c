@@ -25,6 +25,12 @@ u64 pkg_plan_allows(const struct pkg *pkg, const struct pkg_edge *edge, u64 othe
 	return UINT64_MAX;
 }
 
+/* A stop that is only repeated has failed before, so the plan does not count on it. */
+static bool is_stuck(const struct pkg_record *r)
+{
+	return r->state == PKG_HALT_FAILED || r->recovery;
+}
+
 u64 pkg_plan_may(struct pkg *pkg, u16 package)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
@@ -41,8 +47,7 @@ u64 pkg_plan_may(struct pkg *pkg, u16 package)
 		bool returns = out && pkg_trial_lacks(pkg, r->target ?: r->owner);
 		u16 target = returns ? r->home : r->target;
 
-		if (position < 0 ||
-		    (r->state == PKG_HALT_FAILED && r->owner != pkg->trial.node))
+		if (position < 0 || (is_stuck(r) && r->owner != pkg->trial.node))
 			continue;
 		if (out && !returns && target != node)
 			continue;
@@ -78,11 +83,12 @@ static void read_records(struct pkg *pkg)
 			pkg->plan.goal[package].restarts |= 1ULL << pkg_node_position(pkg, r->home);
 		if (package != PKG_NOBODY && position < 0 && r->detached && !r->omit)
 			pkg->plan.goal[package].away = true;
-		if (package == PKG_NOBODY || position < 0 || r->state == PKG_HALTING ||
+		if (package == PKG_NOBODY || position < 0 ||
+		    (r->state == PKG_HALTING && !is_stuck(r)) ||
 		    (pkg->view.member[position].incarnation != r->incarnation && !r->detached))
 			continue;
 		goal = &pkg->plan.goal[package];
-		if (r->state == PKG_HALT_FAILED) {
+		if (is_stuck(r)) {
 			goal->stuck |= 1ULL << position;
 			pkg_load_add(pkg, &pkg->plan.load[position], package, 1);
 			continue;
@@ -142,11 +148,17 @@ static bool try_each(struct pkg *pkg, const u8 *position, u16 count, bool force)
 }
 
 /* Nothing is halted for the sake of a node that may turn out to be unable. */
-static bool group_sure(const struct pkg_plan *plan)
+static bool may_displace(struct pkg *pkg)
 {
-	for (u16 i = 0; i < plan->group_count; i++)
-		if (plan->goal[plan->group[i]].unsure)
+	const struct pkg_plan *plan = &pkg->plan;
+
+	for (u16 i = 0; i < plan->group_count; i++) {
+		u16 slot = pkg->settings[plan->group[i]].slot;
+
+		if (plan->goal[plan->group[i]].unsure ||
+		    (slot != PKG_NOBODY && !pkg_retry_may_displace(pkg, slot)))
 			return false;
+	}
 	return true;
 }
 
@@ -180,12 +192,6 @@ static u16 group_order(const struct pkg *pkg, u64 set, u8 position[CONF_NODES_MA
 	return count;
 }
 
-static bool may_displace(const struct pkg *pkg, const struct pkg_settings *settings)
-{
-	return group_sure(&pkg->plan) &&
-	       !pkg_attempt_failed(pkg, pkg_record_on(pkg, settings, 0), PKG_ATTEMPT_RETRY_FAILED);
-}
-
 static void place(struct pkg *pkg, u16 package)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
@@ -201,7 +207,7 @@ static void place(struct pkg *pkg, u16 package)
 	if (!set || !pkg_plan_may(pkg, package))
 		return;
 	count = group_order(pkg, set & goal->may, position);
-	force = settings->rank != PKG_RANK_NONE && may_displace(pkg, settings);
+	force = settings->rank != PKG_RANK_NONE && may_displace(pkg);
 	/* With automatic failback it would leave a second best node at once. */
 	if (!(force && pkg_fails_back(settings)) && try_each(pkg, position, count, false))
 		return;
@@ -224,7 +230,7 @@ static void fail_back(struct pkg *pkg, u16 package)
 	count = pkg_place_order(pkg, settings, pkg->plan.load, set | goal->at, position);
 	while (better < count && position[better] != here)
 		better++;
-	if (may_displace(pkg, settings))
+	if (may_displace(pkg))
 		try_each(pkg, position, better, true);
 }
 

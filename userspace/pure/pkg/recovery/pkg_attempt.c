@@ -2,7 +2,8 @@
 #include <pkg/admin/pkg_status.h>
 #include <pkg/base/pkg_private.h>
 
-#define FAILURES	(PKG_ATTEMPT_RETRY_FAILED | PKG_ATTEMPT_EVACUATION_FAILED)
+/* In pkg_record.attempts. Release 0.6 also sets the lower bits. */
+#define EVACUATION_FAILED	(1 << 3)
 
 /* Each of the three numbers only grows, so their sum changes whenever one of them does. */
 static u16 circumstances(const struct pkg *pkg)
@@ -10,26 +11,9 @@ static u16 circumstances(const struct pkg *pkg)
 	return (u16)(pkg->view.epoch + pkg->generation + pkg->cluster.version);
 }
 
-bool pkg_attempt_failed(const struct pkg *pkg, const struct pkg_record *record,
-			enum pkg_attempt failure)
+bool pkg_attempt_failed(const struct pkg *pkg, const struct pkg_record *record)
 {
-	return record->attempts & failure && record->circumstances == circumstances(pkg);
-}
-
-static void failure_note(const struct pkg *pkg, struct pkg_record *next, enum pkg_attempt failure)
-{
-	if (next->circumstances != circumstances(pkg))
-		next->attempts &= (u8)~FAILURES;
-	next->attempts |= (u8)failure;
-	next->circumstances = circumstances(pkg);
-}
-
-static bool enables_node(const struct pkg_record *before, const struct pkg_record *next)
-{
-	for (u16 i = 0; i < PKG_NODE_BYTES; i++)
-		if (before->disabled[i] & ~next->disabled[i])
-			return true;
-	return false;
+	return record->attempts & EVACUATION_FAILED && record->circumstances == circumstances(pkg);
 }
 
 static bool node_recovers(const struct pkg *pkg, u16 node)
@@ -40,17 +24,13 @@ static bool node_recovers(const struct pkg *pkg, u16 node)
 	return false;
 }
 
-bool pkg_attempt_decide(const struct pkg *pkg, u16 n, struct pkg_record *next)
+bool pkg_attempt_decide(const struct pkg *pkg, struct pkg_record *next)
 {
-	const struct pkg_record *before = &pkg->slot[n].record;
-
-	if (!before->owner && enables_node(before, next))
-		next->attempts |= PKG_ATTEMPT_RETRY;
+	if (!next->attempts || next->state != PKG_RUNNING || node_recovers(pkg, next->owner))
+		return false;
 	/* It runs on another node after all, or the reason for the evacuation is over. */
-	if (next->attempts & PKG_ATTEMPT_EVACUATION_FAILED && next->state == PKG_RUNNING &&
-	    !node_recovers(pkg, next->owner))
-		next->attempts &= (u8)~PKG_ATTEMPT_EVACUATION_FAILED;
-	return next->attempts != before->attempts;
+	next->attempts = 0;
+	return true;
 }
 
 static bool has_failed(const struct pkg_record *before, const struct pkg_record *next)
@@ -64,15 +44,10 @@ static bool has_failed(const struct pkg_record *before, const struct pkg_record 
 
 void pkg_attempt_advance(const struct pkg *pkg, u16 n, struct pkg_record *next)
 {
-	const struct pkg_slot *slot = &pkg->slot[n];
+	const struct pkg_record *before = &pkg->slot[n].record;
 
-	if (pkg_retry_is_steady(pkg, n))
-		next->attempts &= PKG_ATTEMPT_EVACUATION_FAILED;
-	if (!has_failed(&slot->record, next))
+	if (!before->evacuated || !has_failed(before, next))
 		return;
-	if (next->attempts & PKG_ATTEMPT_DISPLACED)
-		failure_note(pkg, next, PKG_ATTEMPT_RETRY_FAILED);
-	if (slot->record.evacuated)
-		failure_note(pkg, next, PKG_ATTEMPT_EVACUATION_FAILED);
-	next->attempts &= (u8)~PKG_ATTEMPT_DISPLACED;
+	next->attempts = EVACUATION_FAILED;
+	next->circumstances = circumstances(pkg);
 }

@@ -28,43 +28,35 @@ enum pkg_recovery pkg_guard_record(struct pkg *pkg, u16 n, const struct pkg_reco
 	return pkg->cluster.state == PKG_CLUSTER_OPEN ? PKG_RECOVERY_NONE : PKG_RECOVERY_NO_NODE;
 }
 
-/* Return: the slot plus 1 of a package on the owner of @next that @applies to; or 0. */
-static u16 neighbour_find(const struct pkg *pkg, u16 n, const struct pkg_record *next,
-			  bool (*applies)(const struct pkg *pkg, const struct pkg_record *r))
+/* Return: the slot plus 1 of a package that the owner of @next would run after a boot; or 0. */
+static u16 lasting_find(const struct pkg *pkg, u16 n, const struct pkg_record *next)
 {
 	for (u16 i = 0; i < pkg->slot_count; i++) {
 		const struct pkg_record *r = i == n ? next : pkg_slot_latest(&pkg->slot[i]);
 
-		if (r->owner == next->owner && applies(pkg, r))
+		if (r->owner == next->owner && r->sight == PKG_SIGHT_LASTING)
 			return (u16)(i + 1);
 	}
 	return 0;
 }
 
-static bool outlasts_reboot(const struct pkg *pkg, const struct pkg_record *r)
-{
-	return r->sight == PKG_SIGHT_LASTING;
-}
-
-static bool has_returned(const struct pkg *pkg, const struct pkg_record *r)
-{
-	return (r->state == PKG_STARTING || r->state == PKG_RUNNING) &&
-	       pkg_attempt_failed(pkg, r, PKG_ATTEMPT_EVACUATION_FAILED);
-}
-
 static enum pkg_recovery packages_forbid(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
-	next->blocker = neighbour_find(pkg, n, next, outlasts_reboot);
+	enum pkg_spare spare;
+
+	next->blocker = lasting_find(pkg, n, next);
 	if (next->blocker)
 		return PKG_RECOVERY_LASTING;
 	if (pkg_tried_has_reset(pkg, n))
 		return PKG_RECOVERY_HAS_RESET;
 	if (pkg_reset_at_limit(pkg, n))
 		return PKG_RECOVERY_LIMIT;
-	if (pkg_spare_check(pkg, PKG_SPARE_RECOVERY, n, &next->blocker) != PKG_SPARED)
-		return next->blocker ? PKG_RECOVERY_NEEDED : PKG_RECOVERY_NO_NODE;
-	next->blocker = neighbour_find(pkg, n, next, has_returned);
-	return next->blocker ? PKG_RECOVERY_RETURNED : PKG_RECOVERY_NONE;
+	spare = pkg_spare_check(pkg, PKG_SPARE_RECOVERY, n, &next->blocker);
+	if (spare == PKG_SPARED)
+		return PKG_RECOVERY_NONE;
+	if (spare == PKG_SPARE_RETURNED)
+		return PKG_RECOVERY_RETURNED;
+	return next->blocker ? PKG_RECOVERY_NEEDED : PKG_RECOVERY_NO_NODE;
 }
 
 enum pkg_recovery pkg_guard_verdict(struct pkg *pkg, u16 n, struct pkg_record *next)

@@ -348,5 +348,4 @@ void pkg_recovery_status(const struct pkg *pkg, u16 n, struct pkg_status *status
 	pkg_retry_status(pkg, n, status);
 	status->reset_pending = reset_is_pending(r) && !pkg->slot[n].gone_ns;
 	status->untried = r->untried && r->state != PKG_STARTING && r->state != PKG_RUNNING;
-	status->displaces_none = !r->owner && pkg_attempt_failed(pkg, r, PKG_ATTEMPT_RETRY_FAILED);
 }

@@ -13,6 +13,8 @@ void pkg_retry_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct p
 	    (record->state == PKG_RUNNING && record->untried && !before->untried) ||
 	    (record->state == PKG_HALTING && before->recovery != record->recovery))
 		slot->since_ns = pkg->now_ns;
+	if (record->state == PKG_RUNNING)
+		slot->refusals = 0;
 }
 
 bool pkg_retry_is_steady(const struct pkg *pkg, u16 n)
@@ -46,19 +48,46 @@ static bool awaits_start(const struct pkg *pkg, const struct pkg_slot *slot)
 	return false;
 }
 
+static u64 pause_after(u8 pauses)
+{
+	u64 pause_ns = PKG_RETRY_FIRST_NS;
+
+	for (u8 i = 0; i < pauses && pause_ns < PKG_RETRY_MAX_NS; i++)
+		pause_ns *= 2;
+	return pause_ns < PKG_RETRY_MAX_NS ? pause_ns : PKG_RETRY_MAX_NS;
+}
+
 u64 pkg_retry_pause_ns(const struct pkg *pkg, u16 n)
 {
 	const struct pkg_slot *slot = &pkg->slot[n];
 	bool awaits_halt = slot->record.state == PKG_HALT_FAILED && slot->record.recovery &&
 			   !slot->gone_ns;
-	u64 pause_ns = PKG_RETRY_FIRST_NS;
 
 	if (!pkg_recovery_is_automatic(pkg, n) || pkg->cluster.state != PKG_CLUSTER_OPEN ||
 	    !(awaits_halt || awaits_start(pkg, slot)))
 		return 0;
-	for (u8 i = 0; i < slot->record.retries && pause_ns < PKG_RETRY_MAX_NS; i++)
-		pause_ns *= 2;
-	return pause_ns < PKG_RETRY_MAX_NS ? pause_ns : PKG_RETRY_MAX_NS;
+	return pause_after(slot->record.retries);
+}
+
+void pkg_retry_refused(const struct pkg *pkg, struct pkg_slot *slot, u16 node)
+{
+	slot->avoid = node;
+	slot->avoid_until_ns = pkg->now_ns + PKG_AVOID_NS;
+	slot->refusals += slot->refusals < UINT8_MAX;
+}
+
+/* After the first refusal, the next node is tried at once. */
+bool pkg_retry_may_displace(struct pkg *pkg, u16 n)
+{
+	const struct pkg_slot *slot = &pkg->slot[n];
+	u64 due_ns;
+
+	if (slot->refusals < 2)
+		return true;
+	due_ns = slot->avoid_until_ns + pause_after(slot->refusals - 2);
+	if (pkg->now_ns < due_ns)
+		pkg_wake(pkg, due_ns);
+	return pkg->now_ns >= due_ns;
 }
 
 /* A step of storage gives this outcome only if the data need a repair, as after fsck. */

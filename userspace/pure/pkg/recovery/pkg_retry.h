@@ -24,6 +24,10 @@ void pkg_retry_status(const struct pkg *pkg, u16 slot, struct pkg_status *status
 
 /* Coordinator half: a failed start was undone.  Return: true if AUTO_RUN is to stay. */
 bool pkg_retry_elsewhere(struct pkg *pkg, u16 slot, struct pkg_record *next);
+/* @node has refused the start. That disables no node, so the start is soon tried again. */
+void pkg_retry_refused(const struct pkg *pkg, struct pkg_slot *slot, u16 node);
+/* Other packages make room for such a start only after growing pauses.  It sets the timer. */
+bool pkg_retry_may_displace(struct pkg *pkg, u16 slot);
 /* Enables the members that failures have disabled, except the owner. */
 void pkg_retry_enable(const struct pkg *pkg, struct pkg_record *next);
 /* Does so after the pause.  Return: the pause is over. */

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The cluster can spare a node if every package that runs with the node also runs without it. */
+/*
+ * The cluster can spare a node if every package that runs with the node also runs without it, or
+ * has a lower priority than a package that the reset brings back.
+ */
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
@@ -30,10 +33,11 @@ static const u8 rules_of[] = {
  * @going: the members in question; @doomed: others, whose reset has been granted
  * @hung: members whose disk hangs; @traps: see traps_find()
  * @placed: by package, it would run without @going
+ * @rank: the best of the packages that the reset brings back
  */
 struct question {
 	u8 rules;
-	u16 slot, node;
+	u16 slot, node, rank;
 	u64 going, doomed, hung, traps;
 	bool placed[CONF_PACKAGES_MAX];
 };
@@ -115,6 +119,29 @@ static void traps_find(struct pkg *pkg, struct question *q)
 	}
 }
 
+/* A multi-node package has no priority, although it is placed first. */
+static u16 rank_of(const struct pkg_settings *settings)
+{
+	return settings->multi ? PKG_RANK_NONE : settings->rank;
+}
+
+/* The reset brings back the package that wants it, and those that need that package. */
+static void rank_find(const struct pkg *pkg, struct question *q, u16 subject)
+{
+	bool waits[CONF_PACKAGES_MAX] = { false };
+
+	waits[subject] = !pkg->settings[subject].multi;
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		u16 package = pkg->by_depth[i];
+		const struct pkg_settings *settings = &pkg->settings[package];
+
+		pkg_for_each_edge(edge, settings)
+			waits[package] |= !edge->down && waits[edge->to];
+		if (waits[package] && q->placed[package] && rank_of(settings) < q->rank)
+			q->rank = rank_of(settings);
+	}
+}
+
 /*
  * The package that wants the reset has failed, and leaves its node even without a reset. So do
  * those that need it on the same node. If it gets no other node, all that need it go down.
@@ -149,9 +176,24 @@ static bool needs_node(const struct pkg *pkg, const struct question *q, u16 pack
 	if (!(q->rules & BOUND_COUNTS) && (settings->multi || settings->node_count < 2))
 		return false;
 	/* A package whose own halt has failed gains by the reset, or is not concerned. */
-	if (r->recovery)
+	if (r->recovery || rank_of(settings) > q->rank)
 		return false;
 	return runs && (runs | goal->now) & q->going && !q->placed[package];
+}
+
+/* Return: the slot plus 1 of a package that has come back from an evacuation of the node; or 0. */
+static u16 returned_find(const struct pkg *pkg, const struct question *q)
+{
+	for (u16 n = 0; n < pkg->slot_count; n++) {
+		const struct pkg_record *r = pkg_slot_latest(&pkg->slot[n]);
+		u16 package = pkg->slot[n].index;
+
+		if (r->owner == q->node && (r->state == PKG_STARTING || r->state == PKG_RUNNING) &&
+		    package != PKG_NOBODY && rank_of(&pkg->settings[package]) <= q->rank &&
+		    pkg_attempt_failed(pkg, r))
+			return (u16)(n + 1);
+	}
+	return 0;
 }
 
 static enum pkg_spare others_check(struct pkg *pkg, const struct question *q, u16 *blocker)
@@ -181,14 +223,16 @@ static enum pkg_spare reset_check(struct pkg *pkg, struct question *q, u16 *bloc
 		return PKG_SPARE_USELESS;
 	if (!another_member_is_able(pkg, q))
 		return PKG_SPARE_NEEDED;
-	if (subject != PKG_NOBODY)
+	if (subject != PKG_NOBODY) {
+		rank_find(pkg, q, subject);
 		dependents_excuse(pkg, q, subject);
+	}
 	return others_check(pkg, q, blocker);
 }
 
 enum pkg_spare pkg_spare_check(struct pkg *pkg, enum pkg_spare_cause cause, u16 slot, u16 *blocker)
 {
-	struct question q = { .rules = rules_of[cause], .slot = slot };
+	struct question q = { .rules = rules_of[cause], .slot = slot, .rank = PKG_RANK_NONE };
 	enum pkg_spare verdict;
 
 	if (!(q.rules & WITHDRAWAL))
@@ -200,6 +244,10 @@ enum pkg_spare pkg_spare_check(struct pkg *pkg, enum pkg_spare_cause cause, u16 
 		verdict = others_check(pkg, &q, blocker);
 	} else {
 		verdict = reset_check(pkg, &q, blocker);
+	}
+	if (verdict == PKG_SPARED && cause == PKG_SPARE_RECOVERY) {
+		*blocker = returned_find(pkg, &q);
+		verdict = *blocker ? PKG_SPARE_RETURNED : PKG_SPARED;
 	}
 	/* Requests read the coordinator's last plan. */
 	pkg_plan_make(pkg);

@@ -19,6 +19,7 @@ enum pkg_spare {
 	PKG_SPARED,
 	PKG_SPARE_USELESS,	/* the package that wants the reset would run nowhere afterwards */
 	PKG_SPARE_NEEDED,	/* another package would run nowhere, or no other member is able */
+	PKG_SPARE_RETURNED,	/* another package has come back from an evacuation */
 };
 
 /**
@@ -38,7 +39,8 @@ struct pkg_spare_trial {
  * pkg_spare_check - compare the plans with and without the node
  * @slot: the package whose owner is in question. PKG_NOBODY with PKG_SPARE_OWN_DISK, which is about
  *	all members that cannot write.
- * @blocker: NULL, or with PKG_SPARE_NEEDED set to the slot plus 1 of that package
+ * @blocker: set to the slot plus 1 of the package that keeps the node. It may be NULL, except with
+ *	PKG_SPARE_RECOVERY.
  *
  * It makes up to three plans, so do not call it at each event.
  */

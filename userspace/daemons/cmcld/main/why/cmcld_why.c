@@ -256,9 +256,6 @@ struct cmcld_why_facts cmcld_why_print(const struct conf *conf, u16 package,
 		s.facts.cause_bytes = strlen(text);
 		say(&s, "; the cluster tries again after a pause of %u s", status->retry_s);
 	}
-	if (status->displaces_none)
-		say(&s, "; no other package is halted for it again until cmmodpkg -e %s",
-		    s.package->name);
 	return s.facts;
 }
 
