@@ -29,7 +29,9 @@ static bool has_twin_view(const struct member *m, u16 id, u64 incarnation, u64 e
 
 void member_rival_note(struct member *m, struct member_peer *peer, u64 incarnation, u64 epoch)
 {
-	bool went_on = incarnation == peer->out.incarnation && epoch >= peer->out.epoch;
+	/* A joiner that was excluded before it had installed a view may join again. */
+	bool went_on = incarnation == peer->out.incarnation && epoch >= peer->out.epoch &&
+		       !core_view_holds(&m->installed, peer->id, incarnation);
 
 	if (peer->rival == incarnation ||
 	    !(went_on || has_twin_view(m, peer->id, incarnation, epoch)))
