@@ -90,12 +90,15 @@ static bool source_ok(struct member *m, const struct member_message *message)
 	       m->proposal.phase == MEMBER_PROPOSAL_FETCH;
 }
 
-/* A joiner's copy belongs to one line; another line starts from nothing. */
-static bool line_ok(struct member *m, const struct member_records *records)
+/*
+ * A joiner's copy belongs to one line; another line starts from nothing. A late message of a line
+ * that its sender has left must not cost the copy for which the joiner may have been admitted.
+ */
+static bool line_ok(struct member *m, const struct member_records *records, u16 from)
 {
 	if (member_installed(m) || m->store.line == records->epoch)
 		return true;
-	if (records->after)
+	if (records->after || records->epoch < member_peer_find(m, from)->installed_epoch)
 		return false;
 	member_store_reset(m);
 	m->store.line = records->epoch;
@@ -142,7 +145,8 @@ void member_on_records(struct member *m, const struct member_message *message)
 	const struct member_records *records = &message->records;
 	struct member_store *s = &m->store;
 
-	if (!source_ok(m, message) || !line_ok(m, records) || records->after > s->held)
+	if (!source_ok(m, message) || !line_ok(m, records, message->from) ||
+	    records->after > s->held)
 		return;
 	if (records->through > s->held)
 		records_apply(m, records);
