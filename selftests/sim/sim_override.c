@@ -244,12 +244,13 @@ void sim_override_start(struct sim_world *world)
 
 /* ---- the operator ---- */
 
-/* cmhaltcl -f && cmruncl. The latter lets all nodes fetch the newest configuration first. */
+/* cmhaltcl -f && cmruncl. The latter needs all nodes, which fetch the newest configuration. */
 static void restart_advance(struct sim_world *world)
 {
 	each(world, members(world), sim_user_leave);
 	for (u32 node = 0; node < world->params.nodes; node++)
-		if (world->node[node].powered && world->node[node].kernel.armed)
+		if (world->node[node].powered &&
+		    (world->node[node].kernel.armed || world->node[node].frozen))
 			return;
 	world->override.halting = false;
 	/* The former members count as heard for a while. */
