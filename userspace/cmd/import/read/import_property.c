@@ -21,12 +21,11 @@ static const struct {
 	{ "placement-strategy", "balanced minimal", NOT_POSSIBLE,
 	  "capacities and weights are carried over, but free capacity does not choose the node" },
 	{ "no-quorum-policy", "ignore freeze", NOT_NEEDED,
-	  "Tocsin is stricter: a node without the majority resets itself, and of two halves the "
-	  "tie-breaker chooses one" },
-	{ "no-quorum-policy", NULL, NOT_NEEDED, "a node without the majority resets itself" },
+	  "Tocsin is stricter: a node takes over only from one that is known to have ended" },
+	{ "no-quorum-policy", NULL, NOT_NEEDED, "a node without a quorum takes nothing over" },
 	{ "stonith-enabled have-watchdog stonith-watchdog-timeout fencing-enabled "
 	  "fencing-watchdog-timeout", NULL, NOT_NEEDED,
-	  "a node without the majority resets itself, with or without fence devices" },
+	  "a node takes over only from one that has ended, with or without fence devices" },
 	{ "priority-fencing-delay", NULL, NOT_NEEDED,
 	  "in a tie, the node with fewer packages waits by itself" },
 	{ "stonith-max-attempts concurrent-fencing fence-reaction startup-fencing "
