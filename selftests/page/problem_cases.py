@@ -129,7 +129,8 @@ def node_failed(cluster):
 def with_fence_device(cluster, policy, status, **fields):
     cluster.cluster["fencing"] = {"policy": policy, "arbiter": False}
     cluster.nodes[2].update(fields, fence_devices=[
-        {"name": "1", "agent": "fence_ipmilan", "status": status, "why": "Connection timed out"}])
+        {"name": "1", "agent": "fence_ipmilan", "status": status, "why": "Connection timed out",
+         "measured": status == "down"}])
 
 
 @case(DOUBT)

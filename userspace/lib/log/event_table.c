@@ -173,10 +173,10 @@ static const struct event_kind event_kinds[] = {
 	  "That node can write nothing any more. If the key was_off is 1, the agent found it off.",
 	  "Run cmwhy to see what happened to the node.", NULL },
 	{ "fence-failed", "0fa7c085c06340c38254fc285dcedcac", LOG_ERR,
-	  "peer, took_ns, waits, why",
+	  "peer, took_ns, waits, devices, why",
 	  "Node @TOCSIN_PEER@ could not be switched off",
-	  "All its fence devices have failed. If the key waits is 1, its packages are not taken "
-	  "over until it is off. Otherwise the takeover relies on its lease.",
+	  "All its fence devices have failed, or it has none. If the key waits is 1, its packages "
+	  "are not taken over until it is off. Otherwise the takeover relies on its lease.",
 	  "Repair the device. cmviewcl -v says how to go on without it.", NULL },
 	{ "fence-vouched", "312144e4189a47bcb8f24cbc92a642fe", LOG_WARNING,
 	  "peer",

@@ -39,64 +39,71 @@ const char *problem_left_off(const struct problem_search *search, const char *na
 						 "fencing_why"));
 }
 
-/* It answers, but has not passed its drill. */
+/* A node learns of the proof with its first check. */
 static bool is_unproved(const json_t *device)
 {
-	return base_json_is(device, "status", "up") && !base_json_flag(device, "measured");
+	return device && !base_json_is(device, "status", "unknown") &&
+	       !base_json_flag(device, "measured");
 }
 
 static bool has_failed(const json_t *device)
 {
-	return base_json_is(device, "status", "down") || base_json_is(device, "status", "wrong") ||
-	       is_unproved(device);
+	return base_json_is(device, "status", "down") || base_json_is(device, "status", "wrong");
 }
 
-static const char *problem_id(const json_t *device, bool blocks)
-{
-	if (is_unproved(device))
-		return blocks ? "fence_unproved_needed" : "fence_unproved";
-	return blocks ? "fence_impossible" : "fence_device_down";
-}
+/* @blocking: the id if a takeover needs a device, and the node has none that can be used */
+struct defect {
+	bool (*has)(const json_t *device);
+	const char *id, *blocking;
+	bool quotes_agent;
+};
 
-static bool all_failed(const json_t *devices)
+static const struct defect failure = { has_failed, "fence_device_down", "fence_impossible", true };
+static const struct defect no_proof = {
+	is_unproved, "fence_unproved", "fence_unproved_needed", false
+};
+
+static bool none_usable(const json_t *devices)
 {
 	const json_t *device;
 	size_t at;
 
 	json_array_foreach(devices, at, device)
-		if (!has_failed(device))
+		if (!has_failed(device) && !is_unproved(device))
 			return false;
 	return true;
 }
 
-/* One problem for all members for which the device fails; the worst of them speaks. */
-static void find_device(const struct problem_search *search, const char *name, size_t index)
+/* One problem for all members that see the defect; the worst of them speaks. */
+static void find_device(const struct problem_search *search, const char *name, size_t index,
+			const struct defect *defect)
 {
-	const json_t *fencing = fencing_of(search->status), *observer, *failed = NULL;
+	const json_t *fencing = fencing_of(search->status), *observer, *found = NULL;
 	bool needed = base_json_flag(fencing, "arbiter") ||
 		      base_json_is(fencing, "policy", "required");
 	json_t *nodes = json_array();
 	const char *where = NULL;
-	bool impossible = false;
+	bool blocks = false;
 	size_t at;
 
 	for_each_node(search, at, observer) {
 		const json_t *devices = json_object_get(seen_by(search, observer, name),
 							"fence_devices");
 
-		if (!has_failed(json_array_get(devices, index)))
+		if (!defect->has(json_array_get(devices, index)))
 			continue;
 		json_array_append(nodes, json_object_get(observer, "name"));
-		if (failed && (impossible || !needed || !all_failed(devices)))
+		if (found && (blocks || !needed || !none_usable(devices)))
 			continue;
-		failed = json_array_get(devices, index);
+		found = json_array_get(devices, index);
 		where = base_json_text(observer, "name");
-		impossible = needed && all_failed(devices);
+		blocks = needed && none_usable(devices);
 	}
-	if (failed)
-		problem_add(search, problem_id(failed, impossible && !index), name,
-			    .part = base_json_text(failed, "agent"), .node = where,
-			    .why = base_json_text(failed, "why"), .nodes = json_incref(nodes));
+	if (found)
+		problem_add(search, blocks && !index ? defect->blocking : defect->id, name,
+			    .part = base_json_text(found, "agent"), .node = where,
+			    .why = defect->quotes_agent ? base_json_text(found, "why") : NULL,
+			    .nodes = json_incref(nodes));
 	json_decref(nodes);
 }
 
@@ -117,8 +124,10 @@ bool problem_find_fencing(const struct problem_search *search)
 		waits |= blocked || base_json_is(node, "fencing", "pending");
 		if (blocked || !base_json_is(node, "state", "running"))
 			continue;
-		for (size_t i = 0; i < count; i++)
-			find_device(search, name, i);
+		for (size_t i = 0; i < count; i++) {
+			find_device(search, name, i, &failure);
+			find_device(search, name, i, &no_proof);
+		}
 	}
 	return waits;
 }

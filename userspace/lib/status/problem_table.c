@@ -111,9 +111,10 @@ const struct problem_row problem_table[] = {
 	  "The node was lost without being halted. A package that found no other node is a "
 	  "problem of its own." },
 	{ "fence_blocked", PROBLEM_CRITICAL, "node", TAKEOVER_STALLED, PROBLEM_LASTING,
-	  "{object} could not be switched off, so nothing is taken over from it",
-	  "Repair its network or its fence device. If it has failed, make sure that it is powered "
-	  "off, and then say so.", "cmruncl -f --powered-off {object}",
+	  "{object} is silent and not known to be off, so nothing is taken over from it",
+	  "Repair its network and any fence device. If it was halted, start it with cmrunnode. If "
+	  "it has failed, make sure that it is powered off, and then say so.",
+	  "cmruncl -f --powered-off {object}",
 	  "The node is silent, and it has no fence device, or none has switched it off. The "
 	  "members' own packages run on, and the devices are tried again and again." },
 	{ "fence_device_down", PROBLEM_WARNING, "node", TAKEOVER_WEAKENED, PROBLEM_REDUNDANCY,
@@ -132,13 +133,15 @@ const struct problem_row problem_table[] = {
 	{ "fence_unproved", PROBLEM_WARNING, "node", TAKEOVER_WEAKENED,
 	  PROBLEM_REDUNDANCY | PROBLEM_LASTING,
 	  "{node} does not use fence device {part} of {object}, which has not passed its drill",
-	  "Run the drill on {node}. It reboots {object}.", "cmdrill --fence {object}",
+	  "Run the drill on {node}, with --outlet for a power strip. It reboots {object}.",
+	  "cmdrill --fence {object}",
 	  "The device is new, has changed, or has failed the drill. A takeover would use the "
 	  "node's other device, or rely on the lease." },
 	{ "fence_unproved_needed", PROBLEM_CRITICAL, "node", TAKEOVER_DOUBTFUL,
 	  PROBLEM_REDUNDANCY | PROBLEM_LASTING,
 	  "{node} could not take over from {object}, whose fence device has not passed its drill",
-	  "Run the drill on {node}. It reboots {object}.", "cmdrill --fence {object}",
+	  "Run the drill on {node}, with --outlet for a power strip. It reboots {object}.",
+	  "cmdrill --fence {object}",
 	  "The node has no device that is proved and works. A takeover needs one, because power "
 	  "breaks the tie or FENCE_POLICY is required." },
 	{ "node_cannot_wait", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,

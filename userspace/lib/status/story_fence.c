@@ -90,14 +90,17 @@ static void off_say(struct story_case *c, const struct story_event *off)
 bool story_fence_say(struct story_case *c)
 {
 	const struct story_event *failed = outcome(c, "fence-failed"), *end = story_fence_end(c);
+	const char *result = end == failed ? "relied on the lease" : "had to wait";
 	char span[24];
 
-	if (failed)
+	if (failed && story_has(failed, "devices", "0"))
+		story_say(c, "answer", "%s has no fence device, so the takeover %s.", c->lost,
+			  result);
+	else if (failed)
 		story_say(c, "answer", "%s tried for %s to switch %s off, and failed (%s), so the "
 			  "takeover %s.", failed->node,
 			  story_span(story_number(failed, "took_ns") / 1000, span), c->lost,
-			  story_field(failed, "why"),
-			  end == failed ? "relied on the lease" : "had to wait");
+			  story_field(failed, "why"), result);
 	if (end && story_is(end, "fence-vouched"))
 		story_say(c, "answer", "The administrator stated that %s was powered off.",
 			  c->lost);

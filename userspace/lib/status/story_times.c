@@ -329,7 +329,7 @@ static const char *agreement_words(const struct story_case *c)
 	bool tie = story_fence_begin(c) && story_has(story_fence_begin(c), "tie", "1");
 
 	if (tie && story_fence_failed(c))
-		return "wait until the node was known to be off, after its fence device had failed";
+		return "wait until the node was known to be off";
 	if (tie)
 		return report_find(c, MEMBER_REASON_POWER_YIELDS) ?
 		       "wait for the node's return and for its turn in the tie, and its power-off" :

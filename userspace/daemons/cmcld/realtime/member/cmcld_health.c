@@ -157,9 +157,10 @@ void cmcld_health_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *sna
 		base_str_print(snapshot->node[i].disk_fault, sizeof(snapshot->node[i].disk_fault),
 			       "%s", fault_of(cmcld, cluster->node[i].id) ?: "");
 	snapshot->votes_lack = member_votes_lack(cmcld_member_library(cmcld));
-	snapshot->overdue = members_change(cmcld) &&
-			    snapshot->t_ns > cmcld->health->settled_ns + limit_ns &&
-			    snapshot->t_ns > snapshot->installed_ns + limit_ns;
+	snapshot->overdue = member_power_blocked(cmcld_member_library(cmcld)) ||
+			    (members_change(cmcld) &&
+			     snapshot->t_ns > cmcld->health->settled_ns + limit_ns &&
+			     snapshot->t_ns > snapshot->installed_ns + limit_ns);
 	/* A stall would end the request to leave, although this node goes on leaving. */
 	snapshot->stuck = snapshot->overdue && cmcld_member_phase(cmcld) != MEMBER_PHASE_LEAVING;
 	snapshot->stalled |= snapshot->stuck;

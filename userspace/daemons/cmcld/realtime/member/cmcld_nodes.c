@@ -182,7 +182,7 @@ static void log_left(struct cmcld *cmcld, const struct core_view *view,
 			  name, (u64)(left->remaining_ns / BASE_NS_PER_MS));
 	else
 		cmcld_log(LOG_WARNING, "Node %s is excluded. Its packages start elsewhere "
-			  "in %" PRIu64 " ms: by then its kernel has reset it.",
+			  "in %" PRIu64 " ms: by then it is off, or its kernel has reset it.",
 			  name, (u64)(left->remaining_ns / BASE_NS_PER_MS));
 }
 

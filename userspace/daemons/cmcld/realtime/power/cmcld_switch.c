@@ -51,11 +51,12 @@ static void off_fail(struct cmcld *cmcld, struct cmcld_target *target)
 	bool waits = target->tie || cmcld->conf->cluster.fencing.policy == CONF_FENCE_REQUIRED;
 
 	if (!target->failed) {
-		cmcld_log(LOG_ERR, "Node %s could not be switched off; cmwhy says why. %s", node,
+		cmcld_log(LOG_ERR, "Node %s is not known to be off; cmwhy says why. %s", node,
 			  waits ? "Its packages are not taken over until it is off." :
 			  "The takeover relies on its lease.");
-		cmcld_event("fence-failed", "peer=%s took_ns=%" PRIu64 " waits=%d why=\"%s\"", node,
-			    base_clock_ns() - target->asked_ns, waits, target->why);
+		cmcld_event("fence-failed", "peer=%s took_ns=%" PRIu64 " waits=%d devices=%u "
+			    "why=\"%s\"", node, base_clock_ns() - target->asked_ns, waits,
+			    cmcld_target_count(cmcld, target), target->why);
 	}
 	target->failed = true;
 	off_end(cmcld, target, MEMBER_POWER_FAILED);
@@ -183,8 +184,6 @@ void cmcld_switch_off(struct cmcld *cmcld, struct cmcld_target *target)
 		cmcld_event("fence-begin", "peer=%s incarnation=%016" PRIx64 " tie=%d", node,
 			    target->lost, target->tie);
 	if (device < 0) {
-		if (!target->done)
-			base_str_copy(target->why, sizeof(target->why), "it has no FENCE_AGENT");
 		off_fail(cmcld, target);
 		return;
 	}
