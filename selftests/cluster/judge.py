@@ -84,14 +84,13 @@ class Judge:
                 return Finding("wrong configuration", f"on {name} {text}")
         return None
 
-    def outranked(self):
+    def outranked(self, excused):
         """The first package that stays down for one of lower priority, or None."""
         def is_sound(node, package):
-            return (needless.TYPO not in str(self.book.possible(package)) and
+            return (package not in excused and
+                    needless.TYPO not in str(self.book.possible(package)) and
                     not self.downs.lasting(rf"node {node} (?!break \d+s$|recovery$).*"))
 
-        if "priority" not in str(self.book.ever):
-            return None
         status = next(iter(self.world.members().values()), None)
         return status and outranked.objection(status, is_sound)
 

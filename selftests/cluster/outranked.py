@@ -19,12 +19,18 @@ def _rank(package):
     return package.get("priority") or math.inf
 
 
+def slow_retries(status):
+    """The packages that the operator does not wait for."""
+    return {package["name"] for package in status["packages"]
+            for pause in re.findall(r"after a pause of (\d+) s", package["why"])
+            if int(pause) > PAUSE_S}
+
+
 def _is_left_to_cluster(package):
-    pause = re.search(r"after a pause of (\d+) s", package["why"])
     return (package["state"] in ("halted", "failed", "start_wait") and package["auto_run"] and
-            package.get("recovery_policy") == "automatic" and not package.get("untried") and
+            package.get("recovery_policy") == "automatic" and
             not package.get("subnets") and not package.get("generic_resources") and
-            not package.get("outside") and not (pause and int(pause[1]) > PAUSE_S))
+            not package.get("outside"))
 
 
 def _may_use(package, node):

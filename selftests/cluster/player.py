@@ -342,7 +342,9 @@ class Player:
             self.until(self.judge.quiet)
 
     def step_priorities(self):
-        self.until(self.judge.outranked, outranked.WAIT_S)
+        if "priority" in str(self.book.ever):
+            excused = set().union(*map(outranked.slow_retries, self.world.members().values()))
+            self.until(lambda: self.judge.outranked(excused), outranked.WAIT_S)
 
     def step_secrets(self):
         leaks.search(self.world)
