@@ -232,6 +232,37 @@ static void hanging_disk_is_given_up(void **state)
 	assert_non_null(strstr(said, "slow"));
 }
 
+static void tool_break(const char *name)
+{
+	put_file(in_top("bin/%s", name), "#!/bin/sh\nexit 5\n");
+}
+
+/* A start that could not begin is undone, but not a group that the kernel or the hold shows. */
+static void tools_fail(void **state)
+{
+	static const char *const tools[] = { "lvm", "dmsetup" };
+
+	daemon_start();
+	assert_int_equal(aware_vg("pg", true), 0);
+	for (size_t i = 0; i < sizeof(tools) / sizeof(tools[0]); i++) {
+		daemon_kill();
+		tool_break(tools[i]);
+		daemon_start();
+		assert_int_not_equal(activate_vg("pg"), 0);
+		assert_int_equal(deactivate_vg("pg", true), 0);
+		copy_fake(tools[i], "bin");
+	}
+	assert_int_equal(activate_vg("pg"), 0);
+	tool_break("dmsetup");
+	assert_int_not_equal(deactivate_vg("pg", true), 0);
+	assert_int_equal(deactivate_vg("slow", true), 0);
+	make("class/block/dm-7/dm/name", "slow-data");
+	assert_int_not_equal(deactivate_vg("slow", true), 0);
+	make("class/block/dm-7/dm/name", "slow--er-data");
+	assert_int_equal(deactivate_vg("slow", true), 0);
+	copy_fake("dmsetup", "bin");
+}
+
 static void read_only_elsewhere(void **state)
 {
 	json_t *args;
@@ -477,6 +508,7 @@ int main(void)
 		cmocka_unit_test_setup(slow_group_delays_no_other, setup),
 		cmocka_unit_test_setup(hanging_disk_of_another_group, setup),
 		cmocka_unit_test_setup(hanging_disk_is_given_up, setup),
+		cmocka_unit_test_setup(tools_fail, setup),
 		cmocka_unit_test_setup(read_only_elsewhere, setup),
 		cmocka_unit_test_setup(reservation_is_mended_and_loss_is_seen, setup),
 		cmocka_unit_test_setup(reservations_turned_off, setup),

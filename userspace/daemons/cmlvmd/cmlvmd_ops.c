@@ -76,10 +76,8 @@ static void deactivate(struct ipc_job *job)
 	err = lvmd_work_begin(&work, job, argument(job, "vg"), LVMD_WAIT | LVMD_READ);
 	if (!err)
 		err = down_needed(&work, force, &needed);
-	else if (err == -ENOENT && force)
+	else if (force && (err == -ENOENT || lvmd_work_is_absent(&work)))
 		err = 0;
-	else if (err == -ENOPKG && force)	/* without lvm; dmsetup has shown no device of it */
-		err = lvmd_work_read_dms(&work);
 	if (!err && needed)
 		err = lvmd_down(&work);
 	finish(&work, err, " is not active");

@@ -2,6 +2,7 @@
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
+#include <glob.h>
 #include <stdlib.h>
 
 /* ---- what LVM sees ---- */
@@ -183,6 +184,37 @@ static int find_otherwise(struct lvmd_work *work)
 	if (!work->vg.tags[0])
 		base_str_print(work->vg.tags, sizeof(work->vg.tags), "%s", work->node.tag);
 	return err;
+}
+
+/* ---- a node whose tools fail ---- */
+
+/* True also if that cannot be seen. */
+static bool sysfs_has_group(const struct lvmd_work *work)
+{
+	char pattern[BASE_PATH_MAX], *name;
+	glob_t found = { 0 };
+	bool has;
+	int err;
+
+	base_str_print(pattern, sizeof(pattern), "%s/class/block/dm-*/dm/name",
+		       work->daemon->options.sys);
+	err = glob(pattern, GLOB_NOSORT, NULL, &found);
+	has = err && err != GLOB_NOMATCH;
+	for (size_t i = 0; !has && i < found.gl_pathc; i++) {
+		ssize_t length = base_file_read(found.gl_pathv[i], BASE_PATH_MAX, &name);
+
+		has = length < 0 ? length != -ENOENT : lvm_dm_name_is_of(name, work->name);
+		if (length >= 0)
+			free(name);
+	}
+	globfree(&found);
+	return has;
+}
+
+bool lvmd_work_is_absent(struct lvmd_work *work)
+{
+	return work->name[0] && work->node.name[0] && !sysfs_has_group(work) &&
+	       (find_by_hold(work) || lvmd_held_by(work) != HOLDER_SELF);
 }
 
 /* ---- begin and end ---- */

@@ -69,6 +69,9 @@ unsigned int lvmd_work_open(const struct lvmd_work *work);
  * what reading the kernel's devices gave. */
 int lvmd_work_idle(struct lvmd_work *work);
 
+/* Neither sysfs has a device of it, nor this node its hold. This needs no LVM, and no dmsetup. */
+bool lvmd_work_is_absent(struct lvmd_work *work);
+
 /* It belongs to this cluster. */
 bool lvmd_work_aware(const struct lvmd_work *work);
 

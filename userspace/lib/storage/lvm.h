@@ -152,6 +152,8 @@ bool lvm_vg_has_tag(const struct lvm_vg *vg, const char *tag);
 
 /* The group of @dm is @vg; by UUID, for names can be the same. */
 bool lvm_dm_is_of(const struct lvm_dm *dm, const struct lvm_vg *vg);
+/* Is this name of device-mapper's that of a volume of @group? */
+bool lvm_dm_name_is_of(const char *name, const char *group);
 
 /* ---- changing; 0 only says that the command was content: read it back ---- */
 

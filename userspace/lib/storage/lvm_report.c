@@ -323,3 +323,13 @@ bool lvm_dm_is_of(const struct lvm_dm *dm, const struct lvm_vg *vg)
 	}
 	return at > dm->vg_uuid && !*at;
 }
+
+/* The name is vg-lv, with each hyphen of theirs doubled. */
+bool lvm_dm_name_is_of(const char *name, const char *group)
+{
+	for (; *group; group++) {
+		if (*name++ != *group || (*group == '-' && *name++ != '-'))
+			return false;
+	}
+	return name[0] == '-' && name[1] != '-';
+}

@@ -9,7 +9,6 @@
  * Silence is counted in rounds, not by the clock, so a node that gets no CPU finds none.
  */
 #include "cmsrvassistd_silence.h"
-#include "cmsrvassistd_group.h"
 #include "cmsrvassistd_mount.h"
 #include "cmsrvassistd_stall.h"
 #include "cmsrvassistd_trace.h"
@@ -196,7 +195,7 @@ static void group_add(struct listener *listener, const char *group)
 	base_str_print(of, sizeof(of), "volume group %s", group);
 	while (directory && (entry = readdir(directory)))
 		if (attribute_read(entry->d_name, "dm/name", name, sizeof(name)) &&
-		    assistd_group_has(group, name) &&
+		    lvm_dm_name_is_of(name, group) &&
 		    attribute_read(entry->d_name, "dev", number, sizeof(number)) &&
 		    sscanf(number, "%u:%u", &major, &minor) == 2)
 			device_add(listener, makedev(major, minor), of);

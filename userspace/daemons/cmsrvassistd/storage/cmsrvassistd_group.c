@@ -3,7 +3,6 @@
  * Volume groups, and disks without one: cmlvmd sees to it that they are this node's alone.
  * It answers requests by looking at what there is, so they may be repeated.
  */
-#include "cmsrvassistd_group.h"
 #include "cmsrvassistd_job.h"
 #include "cmsrvassistd_users.h"
 #include "cmsrvassistd_work.h"
@@ -12,6 +11,7 @@
 #include <assist/assist_service.h>
 #include <base/base.h>
 #include <ipc/holder.h>
+#include <storage/lvm.h>
 
 #include <dirent.h>
 #include <stdlib.h>
@@ -31,16 +31,6 @@ static void say_for(const struct assistd_job *job, char *out, size_t size)
 
 /* ---- who has its volumes open ---- */
 
-/* device-mapper's name of a volume: vg-lv, with each hyphen of theirs doubled. */
-bool assistd_group_has(const char *group, const char *device)
-{
-	for (; *group; group++) {
-		if (*device++ != *group || (*group == '-' && *device++ != '-'))
-			return false;
-	}
-	return device[0] == '-' && device[1] != '-';
-}
-
 static void volume_free(const char *block, const char *group, int fd)
 {
 	struct assistd_used used = { .kind = S_IFBLK };
@@ -52,7 +42,7 @@ static void volume_free(const char *block, const char *group, int fd)
 		return;
 	name[strcspn(name, "\n")] = 0;
 	base_str_print(path, sizeof(path), "/sys/block/%s/dev", block);
-	if (assistd_group_has(group, name) &&
+	if (lvm_dm_name_is_of(name, group) &&
 	    base_file_read(path, ASSISTD_PATH_MAX, &number) >= 0) {
 		if (sscanf(number, "%u:%u", &major, &minor) == 2) {
 			used.device = makedev(major, minor);
