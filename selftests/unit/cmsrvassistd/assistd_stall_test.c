@@ -130,6 +130,39 @@ static void slow_is_not_dead(void **state)
 	expect(ASSIST_HALTED, PKG_OK);
 }
 
+/* One run begins before the log hangs, and one meanwhile. The log of another directory works on. */
+static void log_hangs(void **state)
+{
+	struct assist_message talker, other;
+	char log[100];
+
+	disk_need();
+	ready(5);
+	base_str_print(log, sizeof(log), "%s/array/web.log", top);
+	script_write("talk", "#!/bin/sh\necho $1 && echo $1 >>$SG_SCRIPT_LOG_FILE\n");
+	package_init(&talker, ASSIST_START, 1);
+	talker.package.log_file = log;
+	word_add(&talker, "external=%s/talk", top);
+	service_add(&talker, "web.a", "echo up; exec sleep 1000", BASE_NS_PER_S);
+	start(&talker, PKG_OK);
+	wait_file("array/web.log", "up\n");
+	assert_int_equal(shell("fsfreeze -f array"), 0);
+	halt(&talker, PKG_OK);
+	talker.head.run = 2;
+	start(&talker, PKG_OK);
+	package_init(&other, ASSIST_START, 7);
+	other.package.name = "other";
+	start(&other, PKG_OK);
+	assert_true(file_has("web.log", "run=7 what=start-end"));
+	assert_int_equal(shell("fsfreeze -u array"), 0);
+	wait_file("array/web.log", "run=1 what=halt-begin");
+	halt(&talker, PKG_OK);
+	talker.head.run = 3;
+	start(&talker, PKG_OK);
+	assert_true(file_has("array/web.log", "run=3 what=start-end"));
+	assert_false(file_has("array/web.log", "run=2 what=start-end"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -138,6 +171,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(undo_hangs, storage_up, disks_down),
 		cmocka_unit_test_setup_teardown(raw_drbd_hangs, storage_up, disks_down),
 		cmocka_unit_test_setup_teardown(slow_is_not_dead, storage_up, disks_down),
+		cmocka_unit_test_setup_teardown(log_hangs, storage_up, disks_down),
 	};
 
 	base_log_start("test", BASE_LOG_CRITICAL);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * cmsrvassistd: forks and execs for cmcld.  One thread, one event loop; nothing
- * blocks but short system calls.  A package here is a list of steps that is
+ * blocks but short system calls, and for a moment a log that hangs (see
+ * cmsrvassistd_scribe.h).  A package here is a list of steps that is
  * walked up (start) and down (halt, undo); see cmsrvassistd_package.c.  What a step
  * does is the business of its module; see cmsrvassistd_module.h.
  */

@@ -17,6 +17,7 @@ struct owner {
 	const struct conf *conf;
 	const struct conf_package *package;
 	bool provided;
+	assist_link_reader *link_read;	/* NULL: readlink() */
 };
 
 static bool is_within(const char *path, const char *directory)
@@ -109,7 +110,8 @@ static const char *walk(const struct owner *owner, const char *path)
 		found = directory_of(owner, done);
 		if (found)
 			return found;
-		length = readlink(done, link, sizeof(link) - 1);
+		length = owner->link_read ? owner->link_read(path, done, link, sizeof(link) - 1) :
+			 readlink(done, link, sizeof(link) - 1);
 		if (length <= 0)
 			continue;
 		base_str_print(link + length, sizeof(link) - (size_t)length, "/%s", rest ?: "");
@@ -127,9 +129,10 @@ const char *assist_path_configured(const struct conf *conf, const struct conf_pa
 	return walk(&(struct owner){ .conf = conf, .package = package }, path);
 }
 
-const char *assist_path_defined(const struct assist_package *def, const char *path)
+const char *assist_path_defined(const struct assist_package *def, const char *path,
+				assist_link_reader *link_read)
 {
-	return walk(&(struct owner){ .def = def }, path);
+	return walk(&(struct owner){ .def = def, .link_read = link_read }, path);
 }
 
 const char *assist_path_provided(const struct conf *conf, const struct conf_package *package,

@@ -5,6 +5,11 @@
 
 #include "assist.h"
 
+#include <sys/types.h>
+
+/* As readlink() for @name, which lies on the way to @path. */
+typedef ssize_t assist_link_reader(const char *path, const char *name, char *target, size_t room);
+
 /* By its name alone, without a system call. */
 const char *assist_path_below(const struct conf *conf, const struct conf_package *package,
 			      const char *path);
@@ -12,7 +17,8 @@ const char *assist_path_below(const struct conf *conf, const struct conf_package
 /* These follow symbolic links, also dangling ones. They never touch the package's storage. */
 const char *assist_path_configured(const struct conf *conf, const struct conf_package *package,
 				   const char *path);
-const char *assist_path_defined(const struct assist_package *def, const char *path);
+const char *assist_path_defined(const struct assist_package *def, const char *path,
+				assist_link_reader *link_read);
 /* Also what the agent Filesystem mounts, and what the packages have that it needs on its node. */
 const char *assist_path_provided(const struct conf *conf, const struct conf_package *package,
 				 const char *path);

@@ -6,6 +6,7 @@
  */
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd.h"
+#include "cmsrvassistd_scribe.h"
 
 #include <assist/assist_service.h>
 #include <base/base.h>
@@ -13,6 +14,7 @@
 #include <base/base_pause.h>
 #include <base/base_utf8.h>
 #include <log/event_redact.h>
+#include <log/spool.h>
 
 #include <fcntl.h>
 #include <inttypes.h>
@@ -24,6 +26,7 @@
 #define LINE_BYTES	EVENT_TEXT_MAX
 #define HELD_MAX	32
 #define LINGER_US	50000
+#define RUN_DIR		"/run/tocsin"
 
 static char held[HELD_MAX][LINE_BYTES];
 static unsigned int held_count;
@@ -62,27 +65,47 @@ int assistd_log_file_open(const char *path)
 	return fd;
 }
 
-int assistd_log_open(const struct assistd_package *package)
+/* Even an empty write waits for a frozen file system. */
+static ssize_t text_append(const struct assistd_scribe_task *task, char *answer)
 {
-	const char *path = package->def.log_file;
-	int fd = assistd_log_file_open(path);
+	int fd = assistd_log_file_open(task->log), err;
 
 	if (fd < 0 && errno == ENOENT) {
-		directory_make(path);
-		fd = assistd_log_file_open(path);
+		directory_make(task->log);
+		fd = assistd_log_file_open(task->log);
 	}
-	if (fd >= 0)
-		return fd;
-	base_log(BASE_LOG_ERROR, "package %s: log %s: %s; its output is lost until the "
-		 "path can be written", package->def.name, path, strerror(errno));
-	fd = open("/dev/null", O_WRONLY | O_CLOEXEC);
-	return fd < 0 ? -errno : fd;
+	if (fd < 0)
+		return -errno;
+	err = write(fd, task->text, strlen(task->text)) < 0 ? -errno : 0;
+	close(fd);
+	return err;
+}
+
+bool assistd_log_print(const struct assistd_package *package, const char *format, ...)
+{
+	struct assistd_scribe_task task = { .work = text_append };
+	const char *path = package->def.log_file;
+	va_list args;
+	ssize_t err;
+
+	va_start(args, format);
+	vsnprintf(task.text, sizeof(task.text), format, args);
+	va_end(args);
+	err = assistd_scribe_call(path, &task, NULL);
+	if (err && err != -ETIMEDOUT)
+		base_log(BASE_LOG_ERROR, "package %s: log %s: %s; its output is lost until the "
+			 "path can be written", package->def.name, path, strerror((int)-err));
+	return !err;
+}
+
+const char *assistd_log_usable(const struct assistd_package *package)
+{
+	return assistd_log_print(package, "%s", "") ? package->def.log_file : "/dev/null";
 }
 
 void assistd_script_look(const struct assistd_package *package, const char *command)
 {
 	char path[CONF_TEXT_MAX], why[400];
-	int fd;
 
 	base_str_print(path, sizeof(path), "%s", command);
 	if (access(path, F_OK))
@@ -90,11 +113,7 @@ void assistd_script_look(const struct assistd_package *package, const char *comm
 	if (!base_script_check(path, why, sizeof(why)))
 		return;
 	base_log(BASE_LOG_ERROR, "package %s: %s: %s", package->def.name, path, why);
-	fd = assistd_log_open(package);
-	if (fd < 0)
-		return;
-	dprintf(fd, "%s: %s\n", path, why);
-	close(fd);
+	assistd_log_print(package, "%s: %s\n", path, why);
 }
 
 /* With fields, when the journal is what this daemon's messages go to. False: it has not got it. */
@@ -120,15 +139,28 @@ void assistd_journal_hold(void)
 	holding = true;
 }
 
+static ssize_t quote_append(const struct assistd_scribe_task *task, char *answer)
+{
+	return spool_append(ASSIST_LOG_DIR, SPOOL_QUOTES, task->text, strlen(task->text), false);
+}
+
+/* As event_redact_and_keep() does, but the logs' disk may hang. */
+static void quote_keep(const char *line)
+{
+	struct assistd_scribe_task task = { .work = quote_append };
+
+	base_str_print(task.text, sizeof(task.text), "%s", line);
+	if (assistd_scribe_call(ASSIST_LOG_DIR "/" SPOOL_QUOTES, &task, NULL))
+		spool_append(RUN_DIR, SPOOL_QUOTES, line, strlen(line), false);
+}
+
 void assistd_journal_flush(void)
 {
 	char shown[EVENT_TEXT_MAX];
 
 	for (unsigned int i = 0; i < held_count; i++) {
-		if (getenv("JOURNAL_STREAM"))
-			event_redact_and_keep(ASSIST_LOG_DIR, held[i], shown);
-		else
-			event_redact(held[i], shown);
+		if (event_redact(held[i], shown) && getenv("JOURNAL_STREAM"))
+			quote_keep(held[i]);
 		if (!journal_write(shown))
 			base_log(BASE_LOG_INFO, "%s", shown);
 	}
@@ -152,21 +184,20 @@ void assistd_journal_linger(sd_event *event)
 		assistd_journal_flush();
 }
 
-/* Programs parse the lines of events, so the time for people gets a line of its own. */
-static void time_write(int fd, const struct assistd_package *package, u64 real_ns)
+/* Programs parse the lines of events, so the time for people gets a line of its own, or "". */
+static const char *time_line(const struct assistd_package *package, u64 real_ns)
 {
-	static char last_package[CONF_NAME_MAX + 2];
+	static char last_package[CONF_NAME_MAX + 2], date[48];
 	static time_t last;
 	time_t now = (time_t)(real_ns / BASE_NS_PER_S);
 	struct tm local;
-	char date[48];
 
 	if (now == last && !strcmp(last_package, package->def.name))
-		return;
+		return "";
 	last = now;
 	base_str_copy(last_package, sizeof(last_package), package->def.name);
-	if (localtime_r(&now, &local) && strftime(date, sizeof(date), "%F %T %z", &local))
-		dprintf(fd, "%s\n", date);
+	return localtime_r(&now, &local) && strftime(date, sizeof(date), "%F %T %z\n", &local) ?
+	       date : "";
 }
 
 /* A value in quotes is the last of its line. This closes one that was cut. */
@@ -184,7 +215,7 @@ void assistd_record(const struct assistd_package *package, const char *what,
 	char more[ASSIST_WHY_MAX + 64] = "", line[LINE_BYTES];
 	u64 real_ns = clock_ns(CLOCK_REALTIME);
 	va_list args;
-	int fd, length;
+	int length;
 
 	va_start(args, format);
 	vsnprintf(more, sizeof(more), format, args);
@@ -197,14 +228,7 @@ void assistd_record(const struct assistd_package *package, const char *what,
 		       package->def.node, package->def.name, package->run, what,
 		       more[0] ? " " : "", more);
 	length = (int)strlen(line);
-	fd = assistd_log_open(package);
-	if (fd >= 0) {
-		time_write(fd, package, real_ns);
-		if (write(fd, line, (size_t)length) != length)
-			base_log(BASE_LOG_WARNING, "package %s: cannot write to its log",
-				 package->def.name);
-		close(fd);
-	}
+	assistd_log_print(package, "%s%s", time_line(package, real_ns), line);
 	line[length - 1] = 0;
 	memcpy(held[held_count++], line, (size_t)length);
 	if (!holding || held_count == HELD_MAX)

@@ -14,8 +14,11 @@ void assistd_journal_flush(void);
 void assistd_journal_linger(sd_event *event);
 /* Is the script that a command begins with at fault?  To the log and the journal. */
 void assistd_script_look(const struct assistd_package *package, const char *command);
-/* Descriptor of the package's log, or of /dev/null when it cannot be opened; -errno. */
-int assistd_log_open(const struct assistd_package *package);
+/* Append to the package's log. Return: false if that fails or hangs; the journal says which. */
+bool assistd_log_print(const struct assistd_package *package, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
+/* The file for the output of a new process: the package's log if it answers, or else /dev/null. */
+const char *assistd_log_usable(const struct assistd_package *package);
 
 /* Open a log for appending, and take away the rights of other users. Return: as open(2). */
 int assistd_log_file_open(const char *path);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_output.h"
+#include "cmsrvassistd_scribe.h"
 #include "cmsrvassistd_socket.h"
 
 #include <assist/assist_error.h>
@@ -27,20 +28,28 @@ void assistd_output_send(const struct assistd_package *package, unsigned int kin
 		assistd_send(package->assistd, &message);
 }
 
-size_t assistd_output_read(const struct assistd_package *package, char *text, size_t room,
-			   time_t since)
+static ssize_t end_read(const struct assistd_scribe_task *task, char *answer)
 {
-	int fd = open(package->def.log_file, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-	off_t most = (off_t)room - 1;
-	size_t size;
+	int fd = open(task->log, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+	off_t most = (off_t)task->room;
 	ssize_t got = 0;
 	struct stat st;
 
 	if (fd < 0)
 		return 0;
-	if (!fstat(fd, &st) && S_ISREG(st.st_mode) && st.st_mtime >= since)
-		got = pread(fd, text, (size_t)most, st.st_size > most ? st.st_size - most : 0);
+	if (!fstat(fd, &st) && S_ISREG(st.st_mode) && st.st_mtime >= task->since)
+		got = pread(fd, answer, task->room, st.st_size > most ? st.st_size - most : 0);
 	close(fd);
+	return got;
+}
+
+size_t assistd_output_read(const struct assistd_package *package, char *text, size_t room,
+			   time_t since)
+{
+	struct assistd_scribe_task task = { .work = end_read, .room = room - 1, .since = since };
+	ssize_t got = assistd_scribe_call(package->def.log_file, &task, text);
+	size_t size;
+
 	if (got <= 0)
 		return 0;
 	size = base_utf8_clean(text, (size_t)got);

@@ -58,7 +58,8 @@ struct task {
 	int (*function)(void *arg, int fd);
 	void *arg;
 	int fd;
-	const char *parked_log;		/* not NULL: @fd is a gate */
+	const char *log;
+	bool parked;			/* @fd is a gate */
 	const char *confined_to;	/* a cgroup; NULL: it is not confined */
 };
 
@@ -76,26 +77,37 @@ static void child_exec(char *const *argv, char *const *envp)
 	      127);
 }
 
+/* The daemon does not open it, because even the close of a file can wait for its disk. */
+static void child_log_open(const char *log)
+{
+	int fd = assistd_log_file_open(log);
+
+	if (fd < 0)
+		return;
+	if (dup2(fd, STDOUT_FILENO) < 0 || dup2(fd, STDERR_FILENO) < 0)
+		_exit(127);
+	close(fd);
+}
+
 /* The log is opened again, because earlier steps may have mounted its directory. */
 static void child_park(const char *log)
 {
 	char byte;
-	int fd;
 
 	prctl(PR_SET_NAME, "cmparked");
 	if (read(TASK_FD, &byte, 1) != 1)
 		_exit(127);
 	close(TASK_FD);
-	fd = assistd_log_file_open(log);
-	if (fd >= 0 && (dup2(fd, 1) < 0 || dup2(fd, 2) < 0))
-		_exit(127);
+	child_log_open(log);
 }
 
 static int child_run(const void *arg)
 {
 	const struct task *task = arg;
-	int err = task->confined_to ? assist_confine(task->confined_to) : 0;
+	int err;
 
+	child_log_open(task->log);
+	err = task->confined_to ? assist_confine(task->confined_to) : 0;
 	if (err) {
 		dprintf(2, "cmsrvassistd: %s cannot be confined: %s\n", task->argv[0],
 			strerror(-err));
@@ -103,8 +115,8 @@ static int child_run(const void *arg)
 	}
 	child_clean();
 	oom_normal();
-	if (task->parked_log)
-		child_park(task->parked_log);
+	if (task->parked)
+		child_park(task->log);
 	assistd_output_secure(task->envp);
 	if (!task->function)
 		child_exec(task->argv, task->envp);
@@ -131,7 +143,7 @@ char **assistd_environment_make(const struct assistd_package *package, u16 servi
 
 static int spawn(struct assistd_process *process, const char *cgroup, struct task *task)
 {
-	int log_fd, pidfd = -1, err;
+	int null_fd, pidfd = -1, err;
 	struct child_setup setup = {
 		.flags = CHILD_SIGNALS | CHILD_SESSION | CHILD_CGROUP,
 		.fd_count = TASK_FD + (task->fd >= 0),
@@ -147,21 +159,22 @@ static int spawn(struct assistd_process *process, const char *cgroup, struct tas
 	if (err)
 		return err;
 	assistd_footprint_enter(process, cgroup);
-	log_fd = assistd_log_open(process->package);
-	if (log_fd < 0)
-		return log_fd;
+	task->log = assistd_log_usable(process->package);
+	null_fd = open("/dev/null", O_WRONLY | O_CLOEXEC);
+	if (null_fd < 0)
+		return -errno;
 	err = open(cgroup, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (err < 0) {
 		err = -errno;
-		close(log_fd);
+		close(null_fd);
 		return err;
 	}
 	setup.cgroup_fd = err;
-	setup.fd[STDOUT_FILENO] = setup.fd[STDERR_FILENO] = log_fd;
+	setup.fd[STDOUT_FILENO] = setup.fd[STDERR_FILENO] = null_fd;
 	task->confined_to = process->confined ? cgroup : NULL;
 	pid = child_start(&setup, child_run, task);
 	close(setup.cgroup_fd);
-	close(log_fd);
+	close(null_fd);
 	if (pid < 0)
 		return pid;
 	process->pid = pid;
@@ -186,7 +199,7 @@ int assistd_process_park(struct assistd_process *process, const char *cgroup,
 			 char *const *argv, char *const *envp, int gate)
 {
 	return spawn(process, cgroup, &(struct task){ .argv = argv, .envp = envp, .fd = gate,
-		     .parked_log = process->package->def.log_file });
+		     .parked = true });
 }
 
 int assistd_process_call(struct assistd_process *process, const char *cgroup,

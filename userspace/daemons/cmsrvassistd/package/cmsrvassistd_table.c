@@ -8,6 +8,7 @@
 #include "cmsrvassistd_module.h"
 #include "cmsrvassistd_process.h"
 #include "cmsrvassistd_renew.h"
+#include "cmsrvassistd_scribe.h"
 #include "cmsrvassistd_script.h"
 #include "cmsrvassistd_service.h"
 #include "cmsrvassistd_source.h"
@@ -21,6 +22,7 @@
 #include <conf/conf_address.h>
 #include <stddef.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #define LOG_SIZE	(sizeof(ASSIST_LOG_DIR "/.log") + CONF_NAME_MAX)
 
@@ -59,15 +61,29 @@ static struct assistd_package *package_new(struct assistd *assistd)
 	return package;
 }
 
+static ssize_t link_read(const struct assistd_scribe_task *task, char *answer)
+{
+	return readlink(task->text, answer, task->room);
+}
+
+/* The way to a log may lead over a server that does not answer. */
+static ssize_t link_ask(const char *log, const char *name, char *target, size_t room)
+{
+	struct assistd_scribe_task task = { .work = link_read, .room = room };
+
+	base_str_print(task.text, sizeof(task.text), "%s", name);
+	return assistd_scribe_call(log, &task, target);
+}
+
 /*
- * A log on the package's own file system would keep that from being unmounted, and this daemon
- * would hang with its disks. The default log is used instead.
+ * A log on the package's own file system would keep that from being unmounted. The default
+ * log is used instead.
  */
 static void log_choose(struct assist_package *def, char *usual)
 {
 	base_str_print(usual, LOG_SIZE, ASSIST_LOG_DIR "/%s.log", def->name);
-	if (def->log_file && assist_path_defined(def, def->log_file))
-		def->log_file = assist_path_defined(def, usual) ? "/dev/null" : usual;
+	if (def->log_file && assist_path_defined(def, def->log_file, link_ask))
+		def->log_file = assist_path_defined(def, usual, link_ask) ? "/dev/null" : usual;
 }
 
 /* Keep a copy of the bytes and point the definition into it. */

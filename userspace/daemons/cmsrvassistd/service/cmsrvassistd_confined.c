@@ -25,16 +25,6 @@ bool assistd_is_confined(const struct assistd_package *package, u16 word)
 		assist_step_detail(def, word, "cmd"));
 }
 
-static void log_line(const struct assistd_package *package, const char *text)
-{
-	int fd = assistd_log_open(package);
-
-	if (fd < 0)
-		return;
-	dprintf(fd, "cmsrvassistd: %s\n", text);
-	close(fd);
-}
-
 void assistd_confined_advise(struct assistd_package *package, const char *service)
 {
 	const char *line[ASSIST_TAIL_LINES];
@@ -46,7 +36,7 @@ void assistd_confined_advise(struct assistd_package *package, const char *servic
 		count--;
 	if (!count)
 		return;
-	log_line(package, "error: " ADVICE);
+	assistd_log_print(package, "cmsrvassistd: error: %s\n", ADVICE);
 	assistd_error_set(package, ADVICE);
 }
 
@@ -100,7 +90,7 @@ enum pkg_outcome assistd_confined_ended(struct assistd_package *package, enum pk
 	}
 	if (outcome == PKG_OK || access(mark, F_OK))
 		return outcome;
-	log_line(package, "the exit status is ignored if nothing is left");
+	assistd_log_print(package, "cmsrvassistd: the exit status is ignored if nothing is left\n");
 	package->down.doubt = true;
 	return PKG_OK;
 }
