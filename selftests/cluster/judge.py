@@ -87,9 +87,10 @@ class Judge:
     def outranked(self, excused):
         """The first package that stays down for one of lower priority, or None."""
         def is_sound(node, package):
-            return (package not in excused and
+            barred = self.player.hearing.known().done(rf"cmmodpkg .*-d.* {package}\b")
+            return (package not in excused and not barred and
                     needless.TYPO not in str(self.book.possible(package)) and
-                    not self.downs.lasting(rf"node {node} (?!break \d+s$|recovery$).*"))
+                    not self.downs.lasting(rf"node {node} (?!(break \d+s|package|recovery)$).*"))
 
         status = next(iter(self.world.members().values()), None)
         return status and outranked.objection(status, is_sound)

@@ -5,6 +5,7 @@ import math
 import book
 import ledger
 import needless
+import outranked
 import past
 
 FAILING = "external_script /opt/s1\nservice_name p1-a\nservice_cmd /usr/bin/app service p1-a\n"
@@ -148,6 +149,27 @@ def test_room():
     assert not objection((101, "node2# work mend"))
 
 
+def test_outranked():
+    """a package must not stay down for a lower one that it excludes, or that fills the node"""
+    def objection(sound=True, limit=2, other=20, **own):
+        common = {"type": "failover", "auto_run": True, "why": "", "recovery_policy": "automatic",
+                  "weights": [{"name": "load", "value": 1}],
+                  "nodes": [{"name": "node1", "switching": False}], "recovery": "retry"}
+        return outranked.objection({
+            "nodes": [{"name": "node1", "status": "up",
+                       "capacities": [{"name": "load", "limit": limit, "used": 1}]}],
+            "packages": [
+                {**common, "name": "p1", "state": "failed", "node": None, "priority": 10, **own},
+                {**common, "name": "p2", "state": "running", "node": "node1", "priority": other}]},
+            lambda node, package: sound)
+
+    apart = [{"package": "p2", "condition": "DOWN", "location": "same_node"}]
+    assert objection(dependencies=apart) and objection(limit=1) and not objection()
+    assert not objection(limit=1, other=5) and not objection(dependencies=apart, other=5)
+    assert not objection(limit=1, sound=False) and not objection(limit=1, auto_run=False)
+    assert not objection(limit=1, recovery=None)
+
+
 def test_neighbour():
     """a neighbour is moved needlessly for an obstacle of 4 s"""
     def objection(how, *deeds, times=(102,), victim="p1-a"):
@@ -162,4 +184,4 @@ def test_neighbour():
 
 
 TESTS = (test_obstacle, test_command, test_never_ran, test_second_reset, test_last_member,
-         test_interrupted_again, test_pauses, test_room, test_neighbour)
+         test_interrupted_again, test_pauses, test_room, test_outranked, test_neighbour)

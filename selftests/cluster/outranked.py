@@ -35,7 +35,8 @@ def _is_left_to_cluster(package):
 
 def _may_use(package, node):
     """A failure disables a node only until the next retry."""
-    return any(one["name"] == node["name"] and (one["switching"] or one.get("expires"))
+    return any(one["name"] == node["name"] and
+               (one["switching"] or package.get("recovery") == "retry")
                for one in package["nodes"])
 
 
@@ -101,7 +102,7 @@ def _holders(package, node, packages):
 
 
 def objection(status, is_sound):
-    """is_sound(node, package): no staged fault keeps the package from starting there."""
+    """is_sound(node, package): no fault or command keeps the package from starting there."""
     packages = {package["name"]: package for package in status["packages"]}
     nodes = [node for node in status["nodes"] if node["status"] == "up" and not node.get("standby")]
     for package in filter(_is_left_to_cluster, packages.values()):
