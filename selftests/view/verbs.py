@@ -55,6 +55,11 @@ def listed():
     assert "stapplyconf" in registered and not set(COMMANDS) & set(registered), registered
 
 
+def timeless(requests):
+    """The requests without the value of "since", which follows the clock."""
+    return sorted(re.sub(r"'since': [\d.]+", "'since'", str(request)) for request in requests)
+
+
 def same_as_commands():
     """a verb asks and prints what its command does"""
     with Recorder(recorded()) as node:
@@ -72,7 +77,7 @@ def same_as_commands():
                               ("logs --json web n2", "cmreadlog -f json -n n2 -o web")):
             said, wanted = (node.tocsin(*line.split()) for line in (verb, command))
             assert said[0] != 2 and said[:3] == wanted[:3], (verb, said, wanted)
-            assert sorted(map(str, said[3])) == sorted(map(str, wanted[3])), (verb, said, wanted)
+            assert timeless(said[3]) == timeless(wanted[3]), (verb, said, wanted)
         for line in ("move web nn2", "stop web nn2", "stop n2 web", "stop", "start", "logs",
                      "move web -n"):
             code, _, said, requests = node.tocsin(*line.split())
