@@ -25,7 +25,7 @@ COMPARED = {
     "pev_home": "", "secret": "",
     "storage_halt_timeout": "20",
     "service_crash_timeout": "",
-    "prefer_with": "", "prefer_away_from": "",
+    "start_after": "", "prefer_with": "", "prefer_away_from": "",
     "service_needed_by_clients": "yes",
     "live_migration": "no", "migration_timeout": "",
     "migration_auto_converge": "no", "migration_max_pause": "",

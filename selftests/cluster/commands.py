@@ -46,6 +46,7 @@ FORMS = {
         "export EDITOR='echo pev_edited 2 >>'; tocsin edit -f PACKAGE",
         "cmviewconf; cmgetpkgenv PACKAGE",
         "cmcheckconf -v; cmmakepkg {--agents|--describe ocf:lab:work}",
+        "cmmakepkg -n spare --unit u1 {--after|--needs|--needs-local} PACKAGE",
         # These machines have no guest, so both are refused.
         "cmmakepkg --guest PACKAGE [--node NODE] [--param on_shutdown=halt|--unit u1]",
         "(cmgetconf -p PACKAGE && echo live_migration yes) | cmapplyconf -f -P -"),

@@ -211,7 +211,8 @@ class Files:
 
     def edit(self, name, nodes):
         ways = (self._grow, self._shrink, self._shrink, self._change, self._change, self._reorder,
-                self._move, self._move, self._set, self._place, self._depend, self._prefer)
+                self._move, self._move, self._set, self._place, self._depend, self._prefer,
+                self._order)
         if name in (REPLICAS, PRIMARY):
             ways = (self._set, self._place)
         return self.rng.choice(ways)(self.packages[name], nodes) or [name]
@@ -276,6 +277,12 @@ class Files:
             f"needs; dependency_condition {other.name} = UP; dependency_location any_node")
         other.settings["priority"] = other.name[1]
         return [package.name, other.name]
+
+    def _order(self, package, _):
+        """After a package with a smaller name, as with _depend(), so that there is no cycle."""
+        before = [name for name in self.packages if name < package.name]
+        if not package.settings.pop("start_after", None) and before:
+            package.settings["start_after"] = self.rng.choice(before)
 
     @staticmethod
     def _without_preference(package):

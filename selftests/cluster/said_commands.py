@@ -27,7 +27,7 @@ def doubted(status):
     """The new packages that need nothing, and are listed as down."""
     down = {problem["object"] for problem in status["problems"] if problem["id"] == "package_down"}
     needs = ("dependencies", "weights", "generic_resources", "monitored_subnets", "storage",
-             "instances", "outside")
+             "instances", "outside", "start_after")
     return [package["name"] for package in status["packages"]
             if package["name"] in down and not package["run"] and not any(map(package.get, needs))]
 

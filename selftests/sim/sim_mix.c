@@ -85,6 +85,21 @@ static void tiers_configure(struct sim_rng *rng, const struct sim_params *params
 	depend(conf, rival, 4, apart, true);
 }
 
+/* Like UP dependencies these name earlier packages, so that there is no cycle. */
+static void order(const struct sim_params *params, struct conf *conf)
+{
+	struct sim_rng rng;
+
+	sim_rng_init(&rng, params->seed, STREAM - 1);
+	for (u32 p = 0; p < params->packages; p++) {
+		struct conf_package_placement *own = &conf->package[p].placement;
+
+		for (u32 q = 0; q < p; q++)
+			if (!sim_rng_below(&rng, 4))
+				own->after[own->after_count++].package = (u16)q;
+	}
+}
+
 void sim_mix_configure(const struct sim_params *params, struct conf *conf)
 {
 	struct sim_rng rng;
@@ -100,6 +115,7 @@ void sim_mix_configure(const struct sim_params *params, struct conf *conf)
 		conf->cluster.node[n].placement.site_number = (u8)(1 + n % 2);
 		conf->cluster.node[n].placement.capacity[0] = 2 + sim_rng_below(&rng, 4);
 	}
+	order(params, conf);
 	if (sim_mix_has_tiers(params)) {
 		tiers_configure(&rng, params, conf);
 		return;

@@ -21,6 +21,7 @@ struct sim_seen {
 	enum pkg_move move;
 	bool auto_run;
 	bool not_migrated;	/* its last migration has failed */
+	u32 run, reset_age_s;
 	u16 owner, origin;
 	u16 failback;		/* it starts on this node after a failback; else 0 */
 };
@@ -61,6 +62,8 @@ enum pkg_outcome sim_move_outcome(struct sim_world *world, u32 node, const struc
 				  const struct pkg_event *done);
 /* The node compares its files with each package's owner. Return: true if PKG_TIMER is due. */
 bool sim_move_compare(const struct sim_world *world, u32 node, struct pkg *pkg);
+/* Does the new record only tell the age of a reset, as it does every few minutes at rest? */
+bool sim_move_only_ages(struct sim_world *world, u32 node, const struct pkg *pkg, u16 package);
 void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 		      const struct pkg_action *action);
 

@@ -106,6 +106,40 @@ static const char *failback_breaks(const struct sim_seen *before, const struct p
 	return now->disabled[bit / 8] >> bit % 8 & 1 ? NULL : "a failed failback is not repeated";
 }
 
+bool sim_move_only_ages(struct sim_world *world, u32 node, const struct pkg *pkg, u16 package)
+{
+	const struct pkg_record *r = pkg_record_on(pkg, &pkg->settings[package], 0);
+	struct sim_seen *seen = &world->mix.seen[node][package];
+	bool ages = r->reset_age_s > seen->reset_age_s && r->run == seen->run &&
+		    r->state == seen->state;
+
+	seen->reset_age_s = r->reset_age_s;
+	return ages;
+}
+
+/* A new run begins on @node, while the start of a package of its start_after goes on there. */
+static bool starts_too_early(const struct sim_world *world, u32 node, const struct pkg *pkg,
+			     u16 package, const struct pkg_status *now)
+{
+	const struct conf_package_placement *own = &world->mix.conf->package[package].placement;
+
+	if (now->state != PKG_STARTING || now->node != node + 1 ||
+	    now->migration.stage == PKG_MIGRATION_HANDOVER ||
+	    world->mix.seen[node][package].run + 1 != now->run)
+		return false;
+	for (u32 i = 0; i < own->after_count; i++) {
+		u16 first = own->after[i].package;
+		struct pkg_status other;
+
+		pkg_status_on(pkg, first, now->node, &other);
+		if (other.state == PKG_STARTING && other.node == now->node &&
+		    other.migration.stage != PKG_MIGRATION_HANDOVER &&
+		    pkg->settings[first].local.phase == PKG_BUSY_STARTING)
+			return true;
+	}
+	return false;
+}
+
 void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 		      const struct pkg_action *action)
 {
@@ -129,6 +163,8 @@ void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 		broken = "a drained package knows its node";
 	if (leaves_for_old_files(world, action->package, &now))
 		broken = "a move by choice needs a node whose files agree";
+	if (starts_too_early(world, node, pkg, action->package, &now))
+		broken = "start_after waits for a start";
 	if (broken)
 		check_fail(world, broken, "n%u: package %u", node + 1, action->package);
 	if (now.move)
@@ -138,6 +174,7 @@ void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 		seen->origin = now.node;
 	seen->failback = fails_back(pkg, action->package, &now) ? now.node : 0;
 	seen->state = now.state;
+	seen->run = now.run;
 	seen->owner = now.node;
 	seen->move = now.move;
 	seen->auto_run = now.auto_run;

@@ -219,8 +219,9 @@ static void act(struct sim_world *world, u32 node, const struct pkg_action *acti
 		break;
 	case PKG_CHANGED:
 		/* The record of a package that runs on may only note the age of its reset. */
-		if (!world->params.recovery || action->state != PKG_RUNNING ||
-		    world->mix.seen[node][action->package].state != PKG_RUNNING)
+		if (!sim_move_only_ages(world, node, pkg_of(node), action->package) &&
+		    (!world->params.recovery || action->state != PKG_RUNNING ||
+		     world->mix.seen[node][action->package].state != PKG_RUNNING))
 			world->mix.changed_ns = world->now_ns;
 		sim_move_changed(world, node, pkg_of(node), action);
 		if (world->params.recovery)

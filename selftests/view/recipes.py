@@ -71,6 +71,19 @@ def replicas():
         assert "ocf_param port=1" in lines(run(*shlex.split(commands[0]), "--param", "port=1"))
 
 
+def dependencies():
+    """cmmakepkg writes start_after and dependencies, which pass the check"""
+    with place() as (top, run):
+        for name, *words in (("a",), ("b", "--needs", "a"),
+                             ("c", "--after", "a", "--after", "b", "--needs-local", "a")):
+            run("cmmakepkg", "-n", name, "--unit", name, *words, name)
+        run("cmcheckconf", "--files-only", "-P", "a", "-P", "b", "-P", "c")
+        assert {"dependency_condition a = UP",
+                "dependency_location any_node"} <= lines((top / "b").read_text())
+        assert {"start_after a", "start_after b", "dependency_condition a = UP",
+                "dependency_location same_node"} <= lines((top / "c").read_text())
+
+
 def checks():
     """cmmakepkg: the health checks of balancers.rst open a port only if they are asked to"""
     words = shlex.split(re.search(r"1# (cmmakepkg .*?) *\|", manual("balancers.rst"))[1])
@@ -130,4 +143,4 @@ def refusals():
                                 program="sh", code=1), feed
 
 
-TESTS = [tutorial, parts, replicas, checks, containers, refusals]
+TESTS = [tutorial, parts, replicas, dependencies, checks, containers, refusals]

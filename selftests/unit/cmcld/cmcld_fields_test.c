@@ -51,7 +51,8 @@ static const char *const package_files[] = {
 		"vg data\nfs_name /dev/data/web\nfs_directory /srv/web\nfs_type ext4\n"
 		"generic_resource_name san\n"
 		"generic_resource_name free_gb\ngeneric_resource_up_criteria \">= 10\"\n"
-		"dependency_name base\ndependency_condition base = UP\nprefer_away_from db\n",
+		"dependency_name base\ndependency_condition base = UP\nprefer_away_from db\n"
+		"start_after base\n",
 	[DB] = "package_name db\nnode_name *\nservice_name sql\nservice_cmd /bin/true\n"
 	       "primary_of base\nrecovery_policy automatic\n",
 	[BASE] = "package_name base\npackage_type multi_node\nnode_name *\n"

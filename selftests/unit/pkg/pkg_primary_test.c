@@ -6,6 +6,7 @@
 #include <conf/base/conf_tag.h>
 #include <pkg/pkg_run.h>
 #include <pkg/pkg_yield.h>
+#include <pkg/place/pkg_after.h>
 
 enum { DB, PRIMARY };
 
@@ -92,6 +93,28 @@ static void score_decides_for_a_package_that_takes_it_along(void **state)
 	replicas_start();
 	scores("1", "5", "9");
 	assert_int_equal(status(PRIMARY).node, 2);
+}
+
+static void a_follower_awaits_the_election_but_not_for_ever(void **state)
+{
+	enum { APP = PRIMARY + 1 };
+
+	for (int elected = 0; elected < 2; elected++) {
+		struct conf_package_placement *app;
+
+		replicas_configure(CONF_FAILBACK_MANUAL);
+		app = &package_add("app")->placement;
+		app->after[app->after_count++].package = PRIMARY;
+		replicas_start();
+		assert_int_equal(status(APP).waits.result, PKG_E_AFTER);
+		if (elected)
+			scores("1", "5", "9");
+		else
+			world_skip(PKG_AFTER_UNDECIDED_NS + 10000 * MS);
+		world_run(300 * MS);
+		assert_int_equal(status(PRIMARY).node, elected ? 3 : 0);
+		assert_int_equal(status(APP).state, PKG_RUNNING);
+	}
 }
 
 static void highest_score_wins_and_a_negative_one_never(void **state)
@@ -287,6 +310,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(score_decides_for_a_package_that_takes_it_along),
+		cmocka_unit_test(a_follower_awaits_the_election_but_not_for_ever),
 		cmocka_unit_test(highest_score_wins_and_a_negative_one_never),
 		cmocka_unit_test(what_a_replica_lacks_decides_only_between_equal_scores),
 		cmocka_unit_test(transient_score_hides_the_durable_one),

@@ -55,6 +55,8 @@ static void package_write(FILE *out, const char *name, const json_t *package)
 			view_text(part, "package"), view_text(part, "condition"));
 		copy(out, "dependency_location", part, "location");
 	}
+	json_object_foreach(json_object_get(package, "start_after:"), key, part)
+		fprintf(out, "start_after %s\n", key);
 	json_object_foreach(json_object_get(package, "preference:"), key, part)
 		fprintf(out, "prefer_%s %s\n", view_text(part, "prefer"), key);
 	json_object_foreach(json_object_get(package, "weight:"), key, part)

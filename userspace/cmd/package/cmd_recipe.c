@@ -35,6 +35,9 @@ const struct option recipe_options[] = {
 	{ "directory", required_argument, NULL, RECIPE_DIRECTORY },
 	{ "fs-type", required_argument, NULL, RECIPE_FS_TYPE },
 	{ "node", required_argument, NULL, RECIPE_NODE },
+	{ "after", required_argument, NULL, RECIPE_AFTER },
+	{ "needs", required_argument, NULL, RECIPE_NEEDS },
+	{ "needs-local", required_argument, NULL, RECIPE_NEEDS_LOCAL },
 	{ "checks-of", required_argument, NULL, RECIPE_CHECKS_OF },
 	{ "listen", required_argument, NULL, RECIPE_LISTEN },
 	{ "lag", required_argument, NULL, RECIPE_LAG },
@@ -48,6 +51,7 @@ const struct option recipe_options[] = {
 	{ "ag", required_argument, NULL, RECIPE_AGENT },
 	{ "age", required_argument, NULL, RECIPE_AGENT },
 	{ "agen", required_argument, NULL, RECIPE_AGENT },
+	{ "n", required_argument, NULL, RECIPE_NODE },
 	{ "d", required_argument, NULL, RECIPE_DIRECTORY },
 	{ }
 };
@@ -474,6 +478,23 @@ static void service_print(struct writer *writer, const struct recipe_part *servi
 
 /* ---- the file ---- */
 
+static void dependencies_print(struct writer *writer)
+{
+	char condition[CONF_TEXT_MAX];
+
+	details_print(writer, NULL, RECIPE_AFTER, "start_after");
+	each_part(writer->recipe, at) {
+		if (at->kind != RECIPE_NEEDS && at->kind != RECIPE_NEEDS_LOCAL)
+			continue;
+		base_str_print(condition, sizeof(condition), "%s = UP", at->text);
+		conf_out_text(&writer->out, "\n");
+		line(writer, "dependency_name", at->text);
+		line(writer, "  dependency_condition", condition);
+		line(writer, "  dependency_location",
+		     at->kind == RECIPE_NEEDS ? "any_node" : "same_node");
+	}
+}
+
 static int file_print(struct writer *writer, const char *placement)
 {
 	const struct recipe *recipe = writer->recipe;
@@ -492,6 +513,7 @@ static int file_print(struct writer *writer, const char *placement)
 	details_print(writer, NULL, RECIPE_PRIMARY_OF, "primary_of");
 	nodes_print(writer);
 	conf_out_text(&writer->out, placement);
+	dependencies_print(writer);
 	groups_print(writer);
 	each_part(recipe, at)
 		if (!code && at->kind == RECIPE_VOLUME)

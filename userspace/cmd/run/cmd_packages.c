@@ -13,21 +13,25 @@
 
 enum { ABANDON = 300, COPY };
 
-/* The length of the longest chain of packages that it needs; @known remembers it. */
+/* The length of the longest chain of packages that start before it; @known remembers it. */
 static json_int_t depth_of(const json_t *status, json_t *known, const char *name)
 {
-	const json_t *list, *dependency;
+	const json_t *package = view_find(status, "packages", name), *other;
 	json_int_t depth = 0, below;
 	size_t at;
 
 	if (json_object_get(known, name))
 		return base_json_int(known, name);
 	utf8_object_set_new(known, name, json_integer(0));
-	list = json_object_get(view_find(status, "packages", name), "dependencies");
-	json_array_foreach(list, at, dependency) {
-		if (!view_is(dependency, "condition", "UP"))
+	json_array_foreach(json_object_get(package, "dependencies"), at, other) {
+		if (!view_is(other, "condition", "UP"))
 			continue;
-		below = depth_of(status, known, view_text(dependency, "package"));
+		below = depth_of(status, known, view_text(other, "package"));
+		if (below >= depth)
+			depth = below + 1;
+	}
+	json_array_foreach(json_object_get(package, "start_after"), at, other) {
+		below = depth_of(status, known, view_text(other, "name"));
 		if (below >= depth)
 			depth = below + 1;
 	}

@@ -58,6 +58,7 @@ static bool is_on_its_way(const json_t *status, const json_t *part)
 		return is_changing(part);
 	json_array_foreach(json_object_get(status, "packages"), at, other)
 		if (is_changing(other) && (json_object_get(part, "dependencies") ||
+					   json_object_get(part, "start_after") ||
 					   json_object_get(part, "weights")))
 			return true;
 	return false;

@@ -41,6 +41,13 @@ void view_package_placement(FILE *out, const json_t *package)
 			view_text(item, "location"), view_text(item, "package"),
 			view_text(item, "condition"));
 	}
+	list = json_object_get(package, "start_after");
+	if (list)
+		fprintf(out, "\n      Order_Parameters:\n      %-16s %s\n", "START_AFTER",
+			"AWAITED");
+	json_array_foreach(list, at, item)
+		fprintf(out, "      %-16s %s\n", view_text(item, "name"),
+			base_json_flag(item, "awaited") ? "yes" : "no");
 	list = json_object_get(package, "preferences");
 	if (list)
 		fprintf(out, "\n      Preference_Parameters:\n      %-16s %s\n", "PREFER", "OTHER");

@@ -197,6 +197,10 @@ static bool waits_for(const json_t *packages, const char *name, const char *othe
 		if (base_json_is(need, "condition", "UP") && !base_json_flag(need, "satisfied") &&
 		    waits_for(packages, base_json_text(need, "package"), other, seen))
 			return true;
+	json_array_foreach(json_object_get(package, "start_after"), at, need)
+		if (base_json_flag(need, "awaited") &&
+		    waits_for(packages, base_json_text(need, "name"), other, seen))
+			return true;
 	return false;
 }
 

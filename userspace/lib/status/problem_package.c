@@ -63,24 +63,35 @@ static const char *change_of(const json_t *package)
 	return NULL;
 }
 
-/* Does a package that it depends on change? @seen: those that were looked at already. */
+static bool follows_a_change(const struct problem_search *search, const json_t *package,
+			     json_t *seen);
+
+static bool is_or_follows_a_change(const struct problem_search *search, const char *name,
+				   json_t *seen)
+{
+	const json_t *other = base_json_named(json_object_get(search->status, "packages"), name);
+
+	if (json_object_get(seen, name))
+		return false;
+	return change_of(other) || (base_json_is(other, "status", "start_wait") &&
+				    follows_a_change(search, other, seen));
+}
+
+/* Does a package that it waits for change? @seen: those that were looked at already. */
 static bool follows_a_change(const struct problem_search *search, const json_t *package,
 			     json_t *seen)
 {
-	const json_t *packages = json_object_get(search->status, "packages"), *dependency;
+	const json_t *other;
 	size_t at;
 
 	utf8_object_set_new(seen, name_of(package), json_true());
-	json_array_foreach(json_object_get(package, "dependencies"), at, dependency) {
-		const char *name = base_json_text(dependency, "package");
-		const json_t *other = base_json_named(packages, name);
-
-		if (json_object_get(seen, name))
-			continue;
-		if (change_of(other) || (base_json_is(other, "status", "start_wait") &&
-					 follows_a_change(search, other, seen)))
+	json_array_foreach(json_object_get(package, "dependencies"), at, other)
+		if (is_or_follows_a_change(search, base_json_text(other, "package"), seen))
 			return true;
-	}
+	json_array_foreach(json_object_get(package, "start_after"), at, other)
+		if (base_json_flag(other, "awaited") &&
+		    is_or_follows_a_change(search, name_of(other), seen))
+			return true;
 	return false;
 }
 

@@ -309,6 +309,11 @@ static const struct status_object dependency = { "dependency", FIELDS(
 	FIELD("satisfied", BOOLEAN, "The condition holds.")
 ) };
 
+static const struct status_object start_after = { "start_after", FIELDS(
+	FIELD("name", STRING, "The name of the other package."),
+	FIELD("awaited", BOOLEAN, "The start of this package waits for it now.")
+) };
+
 static const struct status_object preference = { "preference", FIELDS(
 	FIELD("name", STRING, "The name of the other package."),
 	FIELD("prefer", STRING, "`with` or `away_from`.")
@@ -427,6 +432,7 @@ const struct status_object status_package = { "package", FIELDS(
 	FIELD("caused_by", STRING | OPTIONAL, "The package that caused its last halt."),
 	FIELD("priority", INTEGER | OPTIONAL, "As in the package file."),
 	PART("dependencies", LIST | OPTIONAL, dependency, "Its dependencies."),
+	PART("start_after", LIST | OPTIONAL, start_after, "The packages after which it starts."),
 	PART("preferences", LIST | OPTIONAL, preference, "Its preferences."),
 	PART("weights", LIST | OPTIONAL, weight, "Its weight for each capacity."),
 	PART("instances", LIST | OPTIONAL, instance,

@@ -7,6 +7,7 @@
 
 #define CONF_LABEL_SIZE		40	/* a name and its NUL */
 #define CONF_DEPENDENCIES_MAX	16	/* of one package */
+#define CONF_AFTER_MAX		8	/* lines start_after of one package */
 #define CONF_PREFERENCES_MAX	8	/* of one package, of both kinds together */
 #define CONF_CAPACITIES_MAX	4	/* names in the cluster */
 #define CONF_SITES_MAX		16
@@ -71,6 +72,13 @@ struct conf_dependency {
 	struct conf_place place;
 };
 
+/* start_after. @package: derived from @name: its index */
+struct conf_after {
+	char name[CONF_LABEL_SIZE];
+	u16 package;
+	struct conf_place place;
+};
+
 /* prefer_with or prefer_away_from. @package: derived from @name: its index */
 struct conf_preference {
 	char name[CONF_LABEL_SIZE];
@@ -115,6 +123,8 @@ struct conf_node_placement {
 struct conf_package_placement {
 	u8 dependency_count;
 	struct conf_dependency dependency[CONF_DEPENDENCIES_MAX];
+	u8 after_count;
+	struct conf_after after[CONF_AFTER_MAX];
 	u8 preference_count;
 	struct conf_preference preference[CONF_PREFERENCES_MAX];
 	struct conf_amounts weights;

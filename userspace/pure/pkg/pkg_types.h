@@ -267,6 +267,7 @@ enum pkg_result {
 	PKG_E_STAYS_DOWN,	/* it has left a node in standby, and no other has taken it */
 	PKG_E_MIGRATING,
 	PKG_E_NOT_MIGRATED,	/* its status has the setback */
+	PKG_E_AFTER,		/* only in a status: a package of its start_after is on its way */
 	PKG_RESULTS
 };
 

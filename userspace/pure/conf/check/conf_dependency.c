@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Resolves dependencies between packages, and refuses those that cannot be met. */
+/* Resolves dependencies and start_after, and refuses those that cannot be met. */
 #include <conf/keyword/conf_placing.h>
 
 #define UNRESOLVED	UINT16_MAX
@@ -8,7 +8,7 @@ enum visit { UNSEEN, ON_PATH, DONE };
 
 /**
  * struct check
- * @path, @edge: of the search for cycles: packages, and the next dependency of each
+ * @path, @edge: of the search for cycles: packages, and the next edge of each; see edge_to()
  * @sorted: packages, each after all that it needs
  */
 struct check {
@@ -31,6 +31,34 @@ static void refuse(struct check *check, const struct conf_package *package,
 	CONF_SAY(error.allowed, why);
 	CONF_SAY(error.remedy, remedy);
 	conf_report_add(check->report, &error);
+}
+
+static void refuse_after(struct check *check, const struct conf_package *package,
+			 const struct conf_after *after, const char *why, const char *remedy)
+{
+	struct conf_error error = conf_placing_error(package, after->place, "start_after");
+
+	CONF_SAY(error.found, "\"", after->name, "\"");
+	CONF_SAY(error.allowed, why);
+	CONF_SAY(error.remedy, remedy);
+	conf_report_add(check->report, &error);
+}
+
+static void resolve_after(struct check *check, const struct conf_package *package,
+			  struct conf_after *after)
+{
+	const struct conf_package *other = conf_package_by_name(check->conf, after->name);
+
+	after->package = UNRESOLVED;
+	if (!other)
+		refuse_after(check, package, after,
+			     "the cluster would have no package of this name",
+			     "apply that package's file, too, or remove this line first");
+	else if (other == package)
+		refuse_after(check, package, after, "a package cannot name itself",
+			     "name another package");
+	else
+		after->package = (u16)(other - check->conf->package);
 }
 
 static void resolve(struct check *check, const struct conf_package *package,
@@ -140,15 +168,24 @@ static void check_pairs(struct check *check, u16 index)
 	}
 }
 
+/* The edges of a package are its dependencies, then its lines start_after. */
+static u16 edge_to(const struct conf_package_placement *own, u8 edge)
+{
+	if (edge >= own->dependency_count)
+		return own->after[edge - own->dependency_count].package;
+	return own->dependency[edge].down ? UNRESOLVED : own->dependency[edge].package;
+}
+
 /* "a cycle: c -> a -> b -> c"; the middle of a long one is left out. */
-static void refuse_cycle(struct check *check, u16 depth, const struct conf_dependency *dependency)
+static void refuse_cycle(struct check *check, u16 depth, u8 edge)
 {
 	const struct conf_package *last = &check->conf->package[check->path[depth - 1]];
+	const struct conf_package_placement *own = &last->placement;
 	char text[200];
 	struct conf_out out = conf_out_start(text, sizeof(text));
 	u16 at = 0;
 
-	while (check->path[at] != dependency->package)
+	while (check->path[at] != edge_to(own, edge))
 		at++;
 	conf_out_text(&out, "a cycle: ");
 	conf_out_text(&out, last->name);
@@ -164,7 +201,12 @@ static void refuse_cycle(struct check *check, u16 depth, const struct conf_depen
 		}
 		conf_out_text(&out, name);
 	}
-	refuse(check, last, dependency, text, "remove one of these dependencies");
+	if (edge < own->dependency_count)
+		refuse(check, last, &own->dependency[edge], text,
+		       "remove one of these dependencies");
+	else
+		refuse_after(check, last, &own->after[edge - own->dependency_count], text,
+			     "remove this line, or another link of the cycle");
 }
 
 /* Depth first, without recursion: a chain may be as long as the list of packages. */
@@ -176,22 +218,23 @@ static void search(struct check *check, u16 root)
 	while (depth) {
 		u16 index = check->path[depth - 1];
 		const struct conf_package_placement *own = &check->conf->package[index].placement;
-		const struct conf_dependency *dependency;
+		u8 edge = check->edge[index]++;
+		u16 to;
 
 		check->visit[index] = ON_PATH;
-		if (check->edge[index] == own->dependency_count) {
+		if (edge == own->dependency_count + own->after_count) {
 			check->visit[index] = DONE;
 			check->sorted[check->sorted_count++] = index;
 			depth--;
 			continue;
 		}
-		dependency = &own->dependency[check->edge[index]++];
-		if (dependency->down || dependency->package == UNRESOLVED)
+		to = edge_to(own, edge);
+		if (to == UNRESOLVED)
 			continue;
-		if (check->visit[dependency->package] == ON_PATH)
-			refuse_cycle(check, depth, dependency);
-		else if (check->visit[dependency->package] == UNSEEN)
-			check->path[depth++] = dependency->package;
+		if (check->visit[to] == ON_PATH)
+			refuse_cycle(check, depth, edge);
+		else if (check->visit[to] == UNSEEN)
+			check->path[depth++] = to;
 	}
 }
 
@@ -245,6 +288,8 @@ void conf_check_dependencies(struct conf *conf, struct conf_report *report)
 			resolve(&check, &conf->package[p], &own->dependency[i]);
 			resolved &= own->dependency[i].package != UNRESOLVED;
 		}
+		for (u8 i = 0; i < own->after_count; i++)
+			resolve_after(&check, &conf->package[p], &own->after[i]);
 	}
 	for (u16 p = 0; p < conf->package_count; p++) {
 		check_pairs(&check, p);

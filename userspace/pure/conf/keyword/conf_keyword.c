@@ -209,6 +209,8 @@ static const struct conf_keyword package_table[] = {
 	  0, FIELD(conf_dependency, condition), .max = 80 },
 	{ "dependency_location", CONF_TAG_LOCATION, CONF_SCOPE_DEPENDENCY, CONF_KIND_CHOICE,
 	  0, FIELD(conf_dependency, location), .names = conf_location_names },
+	{ "start_after", CONF_TAG_START_AFTER, CONF_SCOPE_PACKAGE, CONF_KIND_NAME,
+	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX, .most = CONF_AFTER_MAX },
 	{ "prefer_with", CONF_TAG_PREFER_WITH, CONF_SCOPE_PACKAGE, CONF_KIND_NAME,
 	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX, .most = CONF_PREFERENCES_MAX },
 	{ "prefer_away_from", CONF_TAG_PREFER_AWAY, CONF_SCOPE_PACKAGE, CONF_KIND_NAME,

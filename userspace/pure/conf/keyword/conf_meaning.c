@@ -285,6 +285,10 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"Where the condition must hold. UP goes with same_node, any_node or "
 		"different_node, and DOWN with same_node or all_nodes.",
 		.absent = "same_node" },
+	[CONF_TAG_START_AFTER] = {
+		"Another package. If that one is about to start, on any node, this one waits until "
+		"it runs. Unlike with a dependency, this one keeps running when the other halts, "
+		"and also starts if the other stays down." },
 	[CONF_TAG_PREFER_WITH] = {
 		"Another package, whose node this one tries first when it starts. It does not "
 		"follow that package while it runs." },

@@ -105,6 +105,21 @@ static int add_dependency(struct conf_package_placement *own, const char *name,
 	return 0;
 }
 
+static int add_after(struct conf_package_placement *own, const char *name, struct conf_place place)
+{
+	struct conf_after *after;
+
+	for (u8 i = 0; i < own->after_count; i++)
+		if (!strcmp(own->after[i].name, name))
+			return -EEXIST;
+	if (own->after_count == CONF_AFTER_MAX)
+		return -ENOSPC;
+	after = &own->after[own->after_count++];
+	*after = (struct conf_after){ .place = place };
+	memcpy(after->name, name, CONF_LABEL_SIZE);
+	return 0;
+}
+
 static int add_preference(struct conf_package_placement *own, const char *name, bool away,
 			  struct conf_place place)
 {
@@ -152,6 +167,8 @@ int conf_placing_add(struct conf_cursor *cursor, const struct conf_keyword *keyw
 		return add_amount(&cluster->defaults, name, place, open);
 	case CONF_TAG_WEIGHT:
 		return add_amount(&package->placement.weights, name, place, open);
+	case CONF_TAG_START_AFTER:
+		return add_after(&package->placement, name, place);
 	case CONF_TAG_PREFER_WITH:
 	case CONF_TAG_PREFER_AWAY:
 		return add_preference(&package->placement, name,

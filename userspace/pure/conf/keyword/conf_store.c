@@ -400,6 +400,7 @@ static int add_to_list(struct conf_cursor *cursor, const struct conf_keyword *ke
 	case CONF_TAG_DEFAULT_WEIGHT:
 	case CONF_TAG_WEIGHT:
 	case CONF_TAG_DEPENDENCY:
+	case CONF_TAG_START_AFTER:
 	case CONF_TAG_PREFER_WITH:
 	case CONF_TAG_PREFER_AWAY:
 		return conf_placing_add(cursor, keyword, value, place);

@@ -387,6 +387,15 @@ static int walk_dependencies(struct walk *walk, const struct conf_package_placem
 	return err;
 }
 
+static int walk_after(struct walk *walk, const struct conf_package_placement *own)
+{
+	int err = 0;
+
+	for (u8 i = 0; i < own->after_count && !err; i++)
+		err = emit_text(walk, CONF_TAG_START_AFTER, own->after[i].name);
+	return err;
+}
+
 static int walk_preferences(struct walk *walk, u16 tag, const struct conf_package_placement *own)
 {
 	int err = 0;
@@ -424,6 +433,8 @@ static int walk_list(struct walk *walk, const struct conf_keyword *keyword, cons
 		return walk_amounts(walk, CONF_FILE_PACKAGE, keyword, &package->placement.weights);
 	case CONF_TAG_DEPENDENCY:
 		return walk_dependencies(walk, &package->placement);
+	case CONF_TAG_START_AFTER:
+		return walk_after(walk, &package->placement);
 	case CONF_TAG_PREFER_WITH:
 	case CONF_TAG_PREFER_AWAY:
 		return walk_preferences(walk, keyword->tag, &package->placement);

@@ -17,7 +17,7 @@ static const struct {
 	const char *prefix[6];
 } sections[] = {
 	{ "sg/dependency", "Packages that this one needs, excludes or prefers (placement.rst)",
-	  { "dependency_", "prefer_" } },
+	  { "dependency_", "start_after", "prefer_" } },
 	{ "sg/weight", "What the package takes of a node's capacities (placement.rst)",
 	  { "weight_" } },
 	{ "sg/generic_resource", "Resources whose state other programs report",

@@ -2,6 +2,7 @@
 #include "pkg_obstacle.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_table.h>
+#include <pkg/place/pkg_after.h>
 #include <pkg/place/pkg_answers.h>
 #include <pkg/place/pkg_depend.h>
 #include <pkg/place/pkg_place.h>
@@ -71,6 +72,16 @@ bool pkg_obstacle_everywhere(const struct pkg *pkg, const struct pkg_edge *edge)
 	return !edge->down && !pkg_depend_met(pkg, &anywhere, 0);
 }
 
+/* start_after matters only when nothing else is in the way. */
+static struct pkg_obstacle with_order(const struct pkg *pkg, const struct pkg_slot *slot,
+				      struct pkg_obstacle found)
+{
+	u16 awaited = !is_free(&found) ? PKG_NOBODY :
+		      pkg_after_awaited(pkg, slot->index, slot->record.target ?: found.node);
+
+	return awaited == PKG_NOBODY ? found : (struct pkg_obstacle){ PKG_E_AFTER, 0, awaited };
+}
+
 struct pkg_obstacle pkg_obstacle_find(const struct pkg *pkg, const struct pkg_slot *slot,
 				      const struct pkg_status *status)
 {
@@ -81,7 +92,7 @@ struct pkg_obstacle pkg_obstacle_find(const struct pkg *pkg, const struct pkg_sl
 		return (struct pkg_obstacle){ PKG_E_ATTRIBUTES, pkg->attributes_awaited,
 					      PKG_NOBODY };
 	if (slot->record.instance)
-		return obstacle_on(pkg, slot, status, slot->record.home);
+		return with_order(pkg, slot, obstacle_on(pkg, slot, status, slot->record.home));
 	pkg_for_each_edge(edge, settings)
 		if (pkg_obstacle_everywhere(pkg, edge))
 			return (struct pkg_obstacle){ PKG_E_DEPENDENCY, 0, edge->to };
@@ -92,7 +103,7 @@ struct pkg_obstacle pkg_obstacle_find(const struct pkg *pkg, const struct pkg_sl
 		    closeness(pkg, slot->index, status, &best))
 			best = found;
 	}
-	return best;
+	return with_order(pkg, slot, best);
 }
 
 enum pkg_until pkg_outlook_until(const struct pkg_status *status, u16 node)

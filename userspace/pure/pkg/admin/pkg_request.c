@@ -17,6 +17,7 @@
 #include <pkg/decide/pkg_restart.h>
 #include <pkg/migrate/pkg_migrate.h>
 #include <pkg/pkg_detach.h>
+#include <pkg/place/pkg_after.h>
 #include <pkg/place/pkg_answers.h>
 #include <pkg/place/pkg_depend.h>
 
@@ -149,7 +150,8 @@ static void request_run(struct work *w)
 		node = w->next.owner;
 	}
 	node = node_for(w, &w->next, node);
-	if (!node || (w->next.instance && !common_release(w)))
+	if (!node || pkg_after_delays_run(w->pkg, w->slot->index, node) ||
+	    (w->next.instance && !common_release(w)))
 		return;
 	if (w->next.instance) {
 		w->next.held = PKG_HELD_NO;

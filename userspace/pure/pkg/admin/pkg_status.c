@@ -461,7 +461,7 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_EXCLUDED] = "a package that excludes it is not down",
 		[PKG_E_CAPACITY] = "the node has too little capacity left",
 		[PKG_E_SITE] = "no node of its site can take it",
-		[PKG_E_SUCCESSOR] = "a package that needs it has to halt first",
+		[PKG_E_SUCCESSOR] = "another package has to halt first",
 		[PKG_E_DETACHED] = "the package is detached: attach it with cmrunnode, or if its "
 			"node is dead for certain run cmhaltpkg --abandon",
 		[PKG_E_NO_MAINTENANCE] = "a partial start needs maintenance mode: run cmmodpkg -m "
@@ -486,6 +486,7 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_STAYS_DOWN] = "the package was halted, and no other node has taken it",
 		[PKG_E_MIGRATING] = "the guest is being migrated: wait for the end",
 		[PKG_E_NOT_MIGRATED] = "the migration has failed",
+		[PKG_E_AFTER] = "another package starts first",
 	};
 
 	return result < PKG_RESULTS ? name[result] : "unknown";

@@ -39,6 +39,7 @@ struct pkg_replica {
  * @turn: its position in pkg->by_turn
  * @depth: length of the longest chain of packages that it needs
  * @successors: the first UP dependency on it; see pkg_edge_at()
+ * @after: its lines start_after. @followers: the first of those that name it
  * @preference: their @down stands for prefer_away_from. @avoiders: the first of these on it
  * @instance: by node id: the slot of its instance there, or PKG_NOBODY
  * @promotable: number of that service, from 1; @replica: in the order of @node
@@ -66,6 +67,8 @@ struct pkg_settings {
 	u16 successors;
 	u16 node_count;
 	u16 edge_count;
+	u16 after_count;
+	u16 followers;
 	u16 preference_count;
 	u16 avoiders;
 	u16 reset_limit;
@@ -77,6 +80,7 @@ struct pkg_settings {
 	u64 successor_timeout_ns;
 	u64 failure_timeout_ns;
 	struct pkg_edge edge[CONF_DEPENDENCIES_MAX];
+	struct pkg_edge after[CONF_AFTER_MAX];
 	struct pkg_edge preference[CONF_PREFERENCES_MAX];
 	char name[CONF_NAME_MAX + 1];
 	u16 node[CONF_NODES_MAX];

@@ -13,6 +13,7 @@
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
 #include <pkg/migrate/pkg_migrate.h>
+#include <pkg/place/pkg_after.h>
 #include <pkg/place/pkg_answers.h>
 #include <pkg/place/pkg_depend.h>
 #include <pkg/place/pkg_place.h>
@@ -84,6 +85,7 @@ static void start(struct pkg *pkg, u16 package, u16 position)
 		    !(pkg_plan_allows(pkg, edge, pkg->plan.goal[edge->to].keep) & here))
 			return;
 	if (pkg_answers_awaited(pkg, package) || pkg_primary_awaits(pkg, settings) ||
+	    pkg_after_delays_start(pkg, package, node) ||
 	    pkg_depend_check(pkg, package, node).result != PKG_DONE ||
 	    pkg_place_able(pkg, n, settings, pkg_slot_latest(slot), node) != PKG_DONE)
 		return;

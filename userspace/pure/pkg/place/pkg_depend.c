@@ -5,6 +5,7 @@
  * weight for as long as it has an owner.
  */
 #include "pkg_depend.h"
+#include "pkg_after.h"
 #include "pkg_answers.h"
 #include "pkg_place.h"
 #include <pkg/base/pkg_lookup.h>
@@ -109,7 +110,7 @@ u16 pkg_depend_successor(const struct pkg *pkg, u16 package, u16 node)
 			if (holds_up(pkg, pkg_record_on(pkg, other, other->node[i]), edge, node))
 				return edge->from;
 	}
-	return PKG_NOBODY;
+	return pkg_after_follower(pkg, package, node);
 }
 
 static bool excludes(const struct pkg *pkg, const struct pkg_edge *edge, u16 node)

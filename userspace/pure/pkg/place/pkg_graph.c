@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Builds the graph of dependencies and the order of placement, once for each configuration. */
+#include "pkg_after.h"
 #include "pkg_prefer.h"
 #include <pkg/base/pkg_private.h>
 
@@ -122,6 +123,7 @@ void pkg_graph_build(struct pkg *pkg, const struct conf *conf)
 		settings->successor_timeout_ns = from->successor_halt_timeout_ns;
 		memcpy(settings->weight, from->placement.weight, sizeof(settings->weight));
 	}
+	pkg_after_build(pkg, conf);
 	pkg_prefer_build(pkg, conf);
 	sort_by_depth(pkg, conf);
 	sort_by_turn(pkg);

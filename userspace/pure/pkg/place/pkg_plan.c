@@ -4,6 +4,7 @@
  * Then each package has one turn, highest priority first.  A package displaces only
  * packages of lower priority, whose turn is still to come.
  */
+#include "pkg_after.h"
 #include "pkg_answers.h"
 #include "pkg_depend.h"
 #include "pkg_fit.h"
@@ -279,6 +280,7 @@ void pkg_plan_make(struct pkg *pkg)
 
 		keep_supported(pkg, package, plan->goal[package].keep & plan->goal[package].at);
 	}
+	pkg_after_plan(pkg);
 	plan->valid = true;
 	plan->stale = false;
 	plan->made_ns = pkg->now_ns;

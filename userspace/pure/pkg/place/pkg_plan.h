@@ -32,6 +32,7 @@ static_assert(CORE_VIEW_MEMBERS_MAX <= 64, "a set of members is one word");
  * @passed_over: @unchecked while it is halted for a failback or a preference; a new plan during
  *	the halt tries these nodes last
  * @at: it is to run there
+ * @undecided: @at is empty, but a verdict that is due may change that (pkg_after.c)
  * @keep: the part of @now that is not to be halted
  * @why, @by: the reason for the halt, and the package that causes it
  */
@@ -48,6 +49,7 @@ struct pkg_goal {
 	bool may_known;
 	bool unsure;
 	bool away;
+	bool undecided;
 	bool grouped;
 	u8 why;
 	u16 by;

@@ -198,6 +198,14 @@ json_t *cmcld_json_package_placement(json_t *out, const struct cmcld_snapshot *s
 			"location", conf_location_names[own->location],
 			"satisfied", !(status->unmet >> i & 1)));
 	}
+	for (u8 i = 0; i < package->placement.after_count; i++) {
+		const struct conf_after *own = &package->placement.after[i];
+
+		append(out, "start_after", utf8_pack(
+			"{s:s, s:b}", "name", own->name, "awaited",
+			status->waits.result == PKG_E_AFTER &&
+			status->waits.other == own->package));
+	}
 	for (u8 i = 0; i < package->placement.preference_count; i++) {
 		const struct conf_preference *own = &package->placement.preference[i];
 

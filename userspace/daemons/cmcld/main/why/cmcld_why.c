@@ -274,6 +274,16 @@ static const char *location_words(const struct sentence *s, u16 other)
 	return "";
 }
 
+static bool starts_after_it(const struct sentence *s, u16 other)
+{
+	const struct conf_package *all = s->conf->package;
+
+	for (u8 i = 0; other < s->conf->package_count && i < all[other].placement.after_count; i++)
+		if (&all[all[other].placement.after[i].package] == s->package)
+			return true;
+	return false;
+}
+
 /* Not "systemctl stop", which leaves the container of a unit that is inactive. */
 static void say_stop(const struct sentence *s)
 {
@@ -344,7 +354,10 @@ static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *ob
 	case PKG_E_DATA:
 		return say(s, "%s", cmcld_why_data(s->conf, s->package, node, at, true, words));
 	case PKG_E_SUCCESSOR:
-		return say(s, "%s needs it, and halts first", other);
+		return say(s, "%s %s it, and halts first", other,
+			   starts_after_it(s, at) ? "starts after" : "needs");
+	case PKG_E_AFTER:
+		return say(s, "it starts after %s, which does not run yet", other);
 	case PKG_E_ATTRIBUTES:
 		return found ? say(s, "%s may know of newer data than the members: run cmrunnode "
 				   "%s. If it is lost for good, run cmattr --go-on", node, node) :
@@ -536,6 +549,7 @@ int cmcld_why_code(enum pkg_result result)
 	case PKG_E_EXCLUDED:
 	case PKG_E_CAPACITY:
 	case PKG_E_SUCCESSOR:
+	case PKG_E_AFTER:
 	case PKG_E_MAINTENANCE:
 	case PKG_E_STRANDS:
 	case PKG_E_ATTRIBUTES:
