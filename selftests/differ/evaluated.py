@@ -33,6 +33,7 @@ def settings(package):
         other, state = condition.split(" = ")
         for words in (f"package={other}", f"condition={state}", f"location={location}"):
             yield f"dependency:{other}|{words}"
+    yield from (f"start_after:{at}|awaited=false" for at in package["start_after"])
     for kind in ("with", "away_from"):
         yield from (f"preference:{at}|prefer={kind}" for at in package[f"prefer_{kind}"])
 

@@ -40,6 +40,8 @@ class RandomCib:
         if self.chance(5):
             self.pairs(rng.choice(self.resources),
                        **rng.choice([{"is_managed": "false"}, {"maintenance": "true"}]))
+        for _ in range(rng.choice([0, 0, 1, 2])):
+            self.order(kind="Optional")
 
     def chance(self, percent):
         return self.rng.randrange(100) < percent
@@ -132,12 +134,13 @@ class RandomCib:
         self.add(self.constraints, "rsc_colocation", rsc=name, rsc_role=role, with_rsc=other,
                  with_rsc_role=other_role, score=score, influence=self.chance(5) and "false")
 
-    def order(self, pair=None):
+    def order(self, pair=None, kind=None):
         (first, first_role), (then, role) = pair or self.pair()
         self.add(self.constraints, "rsc_order", first=first, then=then,
                  first_action="promote" if first_role else "start",
                  then_action="promote" if role else "start",
-                 kind=self.chance(10) and "Optional", symmetrical=self.chance(10) and "false")
+                 kind=kind or self.chance(10) and "Optional",
+                 symmetrical=self.chance(10) and "false")
 
     def stack(self):
         pair = self.pair()

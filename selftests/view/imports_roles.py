@@ -175,4 +175,22 @@ def preferences():
         assert not got.held()
 
 
-TESTS = [replicas, script, attributes, roles, sap, preferences]
+def optional_orders():
+    """cmimport carries an optional order over as start_after, unless it closes a cycle"""
+    two = primitive("a") + primitive("b")
+    optional = order("b", "start", "a", "start", 'kind="Optional"')
+    opposite = '<rsc_order id="p" first="a" then="b"/>'
+    for constraints, verdict, words, lines in (
+            (optional, CARRIED, "start_after b", ["start_after b"]),
+            (order("a", "stop", "b", "stop", 'score="0"'), CARRIED, "start_after b",
+             ["start_after b"]),
+            (optional + '<rsc_order id="p" first="b" then="a"/>', CARRIED, "depends on b", []),
+            (optional + opposite, NOT_POSSIBLE, "opposite order", []),
+            (order("b", "start", "a", "start", 'kind="Serialize"'), NOT_POSSIBLE, "turns", [])):
+        got = Import(cib(two, constraints))
+        got.says("constraint o", verdict, words)
+        assert [line for line in got["a"] if line.startswith("start_after")] == lines
+        assert not got.held()
+
+
+TESTS = [replicas, script, attributes, roles, sap, preferences, optional_orders]

@@ -116,6 +116,7 @@ struct guest {
  * @node: indexes of its nodes, in the order of preference
  * @rank: a higher one wins. @priority: the same as Tocsin writes it; 0: none
  * @peak: the highest rank of it and all that depends on it
+ * @after: its lines start_after. @searched_for: a mark of the search for cycles among them
  * @party, @party_next: the list of the failover packages that colocations keep on one node
  * @uneven: @failback is not what Pacemaker does on its third node or a later one
  * @spread: between the scores of its first and its last node
@@ -136,6 +137,12 @@ struct package {
 	u64 failure_timeout_ms, weight[CONF_CAPACITIES_MAX];
 	struct dependency *dependency;
 	struct preference *preference;
+	unsigned int after_count;
+	struct {
+		struct package *other;
+		struct element *element;
+	} after[CONF_AFTER_MAX];
+	const struct relation *searched_for;
 	struct guest *guest;
 	struct import_file commands;
 };

@@ -24,6 +24,7 @@ enum relation_kind {
  * @binding: it is no mere preference
  * @needs: @subject does not run without @other
  * @loose: a failure of @subject does not move @other
+ * @serial: an order of the kind Serialize
  * @score: of a colocation
  */
 struct relation {
@@ -31,7 +32,7 @@ struct relation {
 	struct resource *subject, *other;
 	struct element *element;
 	struct entry *entry;
-	bool binding, needs, loose;
+	bool binding, needs, loose, serial;
 	int score;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What becomes of each relation: nothing more inside a package, a dependency between two. */
 #include "import_dependency.h"
+#include "import_after.h"
 #include "import_placing.h"
 #include "import_preference.h"
 #include "import_report.h"
@@ -181,8 +182,10 @@ static void stop_judge(struct import *im, const struct relation *relation)
 /* An optional order of two packages, of which the later one depends on the other anyway. */
 static bool is_implied(const struct relation *relation)
 {
-	return relation->kind == RELATION_AFTER &&
-	       import_dependency_find(relation->subject->package, relation->other->package);
+	const struct dependency *dependency = import_dependency_find(relation->subject->package,
+								     relation->other->package);
+
+	return relation->kind == RELATION_AFTER && dependency && !dependency->down;
 }
 
 /* An order of a clone after a resource that is colocated with that clone. */
@@ -225,16 +228,16 @@ static void relation_form(struct import *im, const struct relation *relation)
 	else if (relation->binding || is_implied(relation))
 		forms[relation->kind](im, relation);
 	else if (relation->kind == RELATION_AFTER)
-		import_say(im, relation->entry, NOT_POSSIBLE,
-			   "between packages an order is mandatory, or there is none");
+		import_after_form(im, relation);
 	else
 		import_preference_form(im, relation);
 }
 
-/* Preferences come after the dependencies, and before the orders of stops. */
+/* Preferences and optional orders come after the dependencies, and before the orders of stops. */
 static unsigned int turn_of(const struct relation *relation)
 {
-	if (import_is_preference(relation))
+	if (import_is_preference(relation) ||
+	    (relation->kind == RELATION_AFTER && !relation->binding))
 		return RELATION_STOPS_AFTER;
 	return relation->kind + (relation->kind >= RELATION_STOPS_AFTER);
 }

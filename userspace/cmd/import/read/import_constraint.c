@@ -189,6 +189,7 @@ static void order_add(const struct constraint *constraint, struct relation relat
 
 	relation.kind = RELATION_AFTER;
 	relation.binding = !value_among(kind, "Optional Serialize");
+	relation.serial = value_among(kind, "Serialize");
 	relation.needs = relation.binding && !then_stops && !first_stops;
 	if (!role_take(&relation.subject, value_among(then->action, "promote demote")) ||
 	    !role_take(&relation.other, value_among(first->action, "promote demote"))) {

@@ -154,6 +154,9 @@ static void placement_write(struct import *im, struct import_file *file,
 		import_line(im, file, at->element, "  dependency_location", "%s",
 			    conf_location_names[at->location]);
 	}
+	for (unsigned int i = 0; i < package->after_count; i++)
+		import_line(im, file, package->after[i].element, "start_after", "%s",
+			    package->after[i].other->name);
 	for (const struct preference *at = package->preference; at; at = at->next)
 		if (at->score)
 			import_line(im, file, at->element, import_preference_keyword(at), "%s",
