@@ -59,6 +59,7 @@ def packages(name, _count, *more):
 
 def application_packages(_name, *words):
     """The same from the words of a step "application"."""
+    words = words[1:] if words[0].isdigit() else words
     end = words.index("client") if "client" in words else len(words)
     return words[:end], words[end + 1:]
 
@@ -135,7 +136,8 @@ class Recipe:
         self.player.demand_s = START_S
         if not self.world.in_lab:
             self._add_disk()
-        self._form("2", *application_packages(name, *words), True)
+        self._form(words[0] if words[0].isdigit() else "2",
+                   *application_packages(name, *words), True)
 
     def _form(self, count, for_nodes, for_client, shared):
         nodes = [node.name for node in self.world.lab.nodes[:int(count)]]
