@@ -92,6 +92,26 @@ static void a_move_halts_no_successor(void **state)
 	assert_int_equal(status(OTHER).node, 0);
 }
 
+static void several_moves_take_two_at_a_time(void **state)
+{
+	const struct pkg_moves moves = { GUESTS, {
+		{ .id = 0, .node = 3 }, { .id = 1, .node = 3 }, { .id = 2, .node = 3 } } };
+
+	begin(CONF_FAILOVER, CONF_FAILBACK_MANUAL);
+	agent.holds = true;
+	feed(2, &(struct pkg_event){ PKG_ADMIN, .admin = {
+		.id = 99, .op = PKG_OP_MOVE, .package = "a", .moves = &moves } });
+	play();
+	assert_int_equal(agent.sends, PKG_MIGRATIONS_MAX);
+	agent.holds = false;
+	play();
+	assert_int_equal(w.result_id, 99);
+	assert_int_equal(w.result, PKG_DONE);
+	for (u16 i = 0; i < GUESTS; i++)
+		assert_int_equal(status(i).node, 3);
+	assert_int_equal(agent.boots + w.node[1].halts[OTHER], 0);
+}
+
 static void a_drain_takes_two_at_a_time(void **state)
 {
 	begin(CONF_MULTI_NODE, CONF_FAILBACK_MANUAL);
@@ -165,6 +185,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_move_halts_no_successor),
+		cmocka_unit_test(several_moves_take_two_at_a_time),
 		cmocka_unit_test(a_drain_takes_two_at_a_time),
 		cmocka_unit_test(a_failure_ends_the_standby_but_not_a_leave),
 		cmocka_unit_test(a_failed_failback_is_tried_later),

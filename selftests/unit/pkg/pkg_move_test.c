@@ -307,6 +307,113 @@ static void cmhaltpkg_ends_it(void **state)
 	}
 }
 
+/* ---- several moves in one request ---- */
+
+/* @nodes has a digit each for db, web and job: its node, 0 for any other, 9 for no move. */
+static void several_begin(u16 at, u64 id, const char *nodes)
+{
+	struct pkg_moves moves = { 0 };
+	struct pkg_event event = { PKG_ADMIN, .admin = {
+		.id = id, .op = PKG_OP_MOVE, .package = "db", .moves = &moves } };
+
+	/* The order in the request does not matter. */
+	for (u16 p = 3; p--; )
+		if (nodes[p] != '9')
+			moves.item[moves.count++] =
+				(struct pkg_move_item){ .id = p, .node = nodes[p] - '0' };
+	feed(at, &event);
+}
+
+static enum pkg_result several(u16 at, const char *nodes)
+{
+	w.result = PKG_RESULTS;
+	several_begin(at, 78, nodes);
+	world_run(3000 * MS);
+	return w.result;
+}
+
+static void tiers(u32 seed)
+{
+	three(seed, CONF_ANY_NODE);
+	conf->package[WEB].placement.dependency[0].location = CONF_ANY_NODE;
+	world_form();
+}
+
+static void tiers_halt_once(void **state)
+{
+	for (u16 at = 1; at <= 2; at++) {
+		tiers(at);
+		assert_int_equal(several(at, "234"), PKG_DONE);
+		assert_int_equal(places(), 234);
+		assert_int_equal(halts(), 3);
+		assert_int_equal(several(at, "234"), PKG_DONE);
+		assert_int_equal(halts(), 3);
+		assert_int_equal(several(at, "090"), PKG_DONE);
+		assert_int_equal(places(), 131);
+		assert_int_equal(halts(), 6);
+	}
+}
+
+static void one_obstacle_keeps_all(void **state)
+{
+	tiers(1);
+	assert_int_equal(ask(2, PKG_OP_DISABLE, "web", 2), PKG_DONE);
+	assert_int_equal(several(2, "222"), PKG_E_SWITCHING);
+	assert_int_equal(answer.package, WEB);
+	assert_int_equal(halts(), 0);
+}
+
+static void one_of_several_goes_back(void **state)
+{
+	tiers(1);
+	w.start_outcome[WEB] = PKG_NO_RESTART;
+	assert_int_equal(several(2, "222"), PKG_E_NOT_MOVED);
+	assert_int_equal(answer.package, WEB);
+	assert_int_equal(answer.node, 2);
+	assert_int_equal(answer.other, 1);
+	assert_int_equal(places(), 212);
+	assert_int_equal(halts(), 3);
+}
+
+static void full_nodes_swap_their_packages(void **state)
+{
+	world_begin(3, 1);
+	w.watch = note_answer;
+	conf->cluster.node_count = 3;
+	conf->cluster.placement.capacities.count = 1;
+	for (u16 n = 0; n < 3; n++) {
+		conf->cluster.node[n].id = n + 1;
+		conf->cluster.node[n].placement.capacity[0] = 1;
+		package_add((const char *[]){ "db", "web", "job" }[n])->placement.weight[0] = 1;
+	}
+	world_form();
+	assert_int_equal(places(), 123);
+	assert_int_equal(several(2, "339"), PKG_E_CAPACITY);
+	assert_int_equal(several(2, "221"), PKG_E_CAPACITY);
+	assert_int_equal(halts(), 0);
+	assert_int_equal(several(2, "219"), PKG_DONE);
+	assert_int_equal(places(), 213);
+	assert_int_equal(halts(), 2);
+}
+
+static void several_outlive_the_coordinator(void **state)
+{
+	for (u32 ms = 0; ms < 150; ms += 3) {
+		tiers(ms);
+		assert_int_equal(several(3, "222"), PKG_DONE);
+		w.delay_ns = 8 * MS;
+		w.result = PKG_RESULTS;
+		several_begin(3, 79, "454");
+		world_run(ms * MS);
+		node_die(1);
+		w.leader = 5;
+		world_notice();
+		world_run(4000 * MS);
+		assert_int_equal(w.result, PKG_DONE);
+		assert_int_equal(places(), 454);
+	}
+}
+
 static void a_refusal_has_its_details(void **state)
 {
 	struct pkg_message in, out = { .type = PKG_MSG_REPLY, .reply = {
@@ -340,6 +447,11 @@ int main(void)
 		cmocka_unit_test(lost_target_brings_all_back),
 		cmocka_unit_test(repeated_request_joins_the_move),
 		cmocka_unit_test(cmhaltpkg_ends_it),
+		cmocka_unit_test(tiers_halt_once),
+		cmocka_unit_test(one_obstacle_keeps_all),
+		cmocka_unit_test(one_of_several_goes_back),
+		cmocka_unit_test(full_nodes_swap_their_packages),
+		cmocka_unit_test(several_outlive_the_coordinator),
 		cmocka_unit_test(a_refusal_has_its_details),
 	};
 

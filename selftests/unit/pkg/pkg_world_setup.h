@@ -125,7 +125,7 @@ WORLD void admin(u16 at, u64 id, enum pkg_op op, const char *name, u16 node)
 	event.admin.id = id;
 	event.admin.op = op;
 	event.admin.node = node;
-	event.admin.force = true;
+	event.admin.force = op != PKG_OP_RESUME;
 	snprintf(event.admin.package, sizeof(event.admin.package), "%s", name);
 	feed(at, &event);
 }

@@ -45,11 +45,14 @@ static const char *move_warning(const char *name)
 /* Return: NULL if @call neither halts nor moves. */
 static const char *warning_of(const struct ipc_call *call)
 {
+	const json_t *moves = json_object_get(call->args, "moves");
 	const char *op = call->op;
 
 	if (!strcmp(op, "movepkg"))
 		return move_warning(base_json_text(call->args, "package"));
-	if (!strcmp(op, "standby") || !strcmp(op, "leave"))
+	if (json_array_size(moves) == 1)
+		return move_warning(base_json_text(json_array_get(moves, 0), "package"));
+	if (moves || !strcmp(op, "standby") || !strcmp(op, "leave"))
 		return move_warning(NULL);
 	if (!strcmp(op, "haltpkg") || !strcmp(op, "restartpkg") || !strcmp(op, "haltcl"))
 		return HALT;

@@ -106,7 +106,7 @@ static int join(struct rolling *rolling, struct remote_node *node, json_t *turn)
 	    (cluster_start_node(node->name) || cluster_wait_member(node->name, JOIN_S)))
 		return CMD_FAILED;
 	if (base_json_flag(turn, "standby") ? drain_again(rolling, node) :
-	    cmd_standby_end(node->name, &(struct cmd_standby){ 0 }))
+	    cmd_standby_end(node->name, &(struct cmd_standby){ .moves_follow = true }))
 		return CMD_FAILED;
 	return rolling_ready_await(rolling, turn);
 }
@@ -129,62 +129,58 @@ static int boot(struct rolling *rolling, struct remote_node *node, json_t *turn)
 	       rolling_reboot(rolling, node, turn);
 }
 
+/* Has the package left its node of @before, and not because an administrator wanted that? */
+static bool has_strayed(const json_t *before, const json_t *now)
+{
+	return *base_json_text(before, "node") && base_json_is(now, "state", "running") &&
+	       !base_json_is(now, "node", base_json_text(before, "node")) &&
+	       (!base_json_is(now, "cause", "administrator") ||
+		base_json_flag(before, "sent_back"));
+}
+
 /*
- * Packages of other nodes may have made way; one that cannot return does not stop the run. One that
- * cannot stay on @node does, because the command may have broken it.
+ * Return: as cmd_standby.homes. Packages of other nodes may have made way, or may have left @node
+ * in an earlier standby.
  */
-static int strays_return(const json_t *turn, const char *node)
+static json_t *homes_of(const json_t *turn, const json_t *status, const char *node)
+{
+	json_t *homes = json_object(), *before;
+	const char *name;
+
+	json_object_foreach(json_object_get(turn, "packages"), name, before) {
+		if (has_strayed(before, base_json_named(json_object_get(status, "packages"), name)))
+			utf8_object_set(homes, name, json_object_get(before, "node"));
+		else if (!base_json_is(before, "node", node))
+			utf8_object_set_new(homes, name, json_null());
+	}
+	return homes;
+}
+
+/* A package that cannot stay on @node stops the run, because the command may have broken it. */
+static int all_stay(const json_t *turn, const char *node)
 {
 	json_auto_t *status = rolling_status();
 	const json_t *before;
 	const char *name;
 
-	json_object_foreach(json_object_get(turn, "packages"), name, before) {
-		const json_t *now = base_json_named(json_object_get(status, "packages"), name);
-		const char *home = base_json_text(before, "node");
-
-		if (!*home || !base_json_is(now, "state", "running") ||
-		    base_json_is(now, "node", home) ||
-		    (base_json_is(now, "cause", "administrator") &&
-		     !base_json_flag(before, "sent_back")))
-			continue;
-		if (cluster_remote_call(base_json_text(status, "self"), "movepkg",
-					utf8_pack("{s:s,s:s}", "package", name, "node", home),
-					NULL)) {
-			if (!strcmp(home, node))
-				return cmd_error("%s has not stayed on %s; see cmwhy %s", name,
-						 node, name);
-			cmd_error("warning: %s is not back on %s", name, home);
-		}
-		json_decref(status);
-		status = rolling_status();
-	}
-	return status ? CMD_OK : CMD_FAILED;
-}
-
-/* Some of these may have left @node in an earlier standby. */
-static json_t *began_elsewhere(const json_t *turn, const char *node)
-{
-	json_t *names = json_object(), *before;
-	const char *name;
-
 	json_object_foreach(json_object_get(turn, "packages"), name, before)
-		if (!base_json_is(before, "node", node))
-			utf8_object_set_new(names, name, json_true());
-	return names;
+		if (base_json_is(before, "node", node) &&
+		    has_strayed(before, base_json_named(json_object_get(status, "packages"), name)))
+			return cmd_error("%s has not stayed on %s; see cmwhy %s", name, node, name);
+	return status ? CMD_OK : CMD_FAILED;
 }
 
 static int bring_back(struct rolling *rolling, struct remote_node *node, json_t *turn)
 {
-	json_auto_t *stay = began_elsewhere(turn, node->name);
 	json_auto_t *status = rolling_status(), *places = rolling_places(status);
-	const struct cmd_standby how = { .bring_back = true, .stay = stay };
+	json_auto_t *homes = homes_of(turn, status, node->name);
+	const struct cmd_standby how = { .bring_back = true, .homes = homes };
 	int code;
 
 	if (base_json_flag(turn, "standby"))
 		return CMD_OK;
 	code = cmd_standby_end(node->name, &how) ?: rolling_ready_await(rolling, turn) ?:
-	       strays_return(turn, node->name) ?: rolling_watch(rolling, turn) ?:
+	       all_stay(turn, node->name) ?: rolling_watch(rolling, turn) ?:
 	       rolling_ready_await(rolling, turn);
 	if (code)
 		rolling_send_back(rolling, turn, places);

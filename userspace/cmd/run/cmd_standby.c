@@ -7,7 +7,7 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_guest_job.h"
-#include "cmd_packages.h"
+#include "cmd_move.h"
 #include "cmd_replicas.h"
 #include "cmd_view.h"
 #include "cmd_wait.h"
@@ -20,32 +20,6 @@
 static int no_cluster(void)
 {
 	return cmd_error("no node is in a running cluster: cmruncl starts it");
-}
-
-static json_t *preview_args(const char *op, json_t *args)
-{
-	return utf8_pack("{s:s, s:O}", "op", op, "args", args);
-}
-
-/* A node that fails its check tells the cluster, so the next preview prefers another one. */
-static int targets_find(const char *member, json_t *args, json_t **preview)
-{
-	for (int tries = 0; tries < 3; tries++) {
-		json_auto_t *before = *preview;
-
-		*preview = NULL;
-		if (cluster_remote_call(member, "preview", preview_args("standby", args), preview))
-			return CMD_FAILED;
-		if (base_json_flag(args, "force"))
-			return CMD_OK;
-		if (json_equal(before, *preview) ||
-		    cmd_guest_jobs_check(json_object_get(*preview, "effects")))
-			break;
-		if (!cmd_targets_check(json_object_get(*preview, "effects")))
-			return CMD_OK;
-	}
-	return cmd_error("%s was not put in standby, and nothing was halted",
-			 base_json_text(args, "node"));
 }
 
 /* Says where its packages are.  Those that are down are named in any case. */
@@ -87,8 +61,14 @@ int cmd_standby_begin(const char *node, const struct cmd_standby *how)
 
 	if (!member)
 		return no_cluster();
-	if ((how->preview || !how->force) && targets_find(member, args, &preview))
-		return CMD_FAILED;
+	if (how->preview || !how->force) {
+		int code = cmd_move_preview(member, "standby", args, how->force, &preview);
+
+		if (code && preview)
+			cmd_error("%s was not put in standby, and nothing was halted", node);
+		if (code)
+			return code;
+	}
 	if (how->preview) {
 		cluster_preview_print(preview);
 		return CMD_OK;
@@ -147,109 +127,97 @@ static bool is_due_back(const json_t *package, const char *node)
 	       (view_is(package, "state", "running") || view_is(package, "status", "start_wait"));
 }
 
-/* Return: a package that has left @node, and whose data there are being brought up to date. */
-static const char *catching_up(const json_t *status, const char *node)
+/* Return: by name, the node of each package that is to go back now. */
+static json_t *places_due(const json_t *status, const char *node, const json_t *homes)
 {
-	const json_t *package;
-	size_t at;
-
-	json_array_foreach(json_object_get(status, "packages"), at, package)
-		if (is_due_back(package, node) && cmd_replica_lags(status, package, node))
-			return view_text(package, "name");
-	return NULL;
-}
-
-/* Return: false also if the cluster does not come to rest. */
-static bool has_come_back(const char *package, const char *node)
-{
-	json_auto_t *status = status_at_rest(node);
-	const json_t *now = view_find(status, "packages", package);
-
-	return view_is(now, "node", node) && view_is(now, "state", "running");
-}
-
-/* @patient: what the cluster would refuse now is left for later.  Return: -1 in that case. */
-static int move_back(const char *package, const char *node, bool patient)
-{
-	json_auto_t *args = utf8_pack("{s:s, s:s}", "package", package, "node", node);
-	json_auto_t *preview = cluster_ask(node, "preview", preview_args("movepkg", args));
-	json_auto_t *status = NULL;
-	const json_t *now;
-
-	if (!preview && patient)
-		return -1;
-	if (cmd_guest_jobs_check(json_object_get(preview, "effects")) ||
-	    cmd_targets_check(json_object_get(preview, "effects")))
-		return cmd_error("%s was not moved back to %s", package, node);
-	/* Failbacks go first. One may have brought this package back during the check. */
-	status = status_at_rest(node);
-	if (!status)
-		return CMD_FAILED;
-	now = view_find(status, "packages", package);
-	if (view_is(now, "node", node) && view_is(now, "state", "running"))
-		return CMD_OK;
-	if (!cluster_remote_call(node, "movepkg", json_incref(args), NULL))
-		return CMD_OK;
-	/* A failback begins when the node has compared its files, perhaps just before this move. */
-	return view_is(now, "failback_policy", "automatic") && has_come_back(package, node) ?
-	       CMD_OK : CMD_FAILED;
-}
-
-/* Tries each package that is not in @skip, and adds those that fail.  Return: one is left. */
-static bool move_all_back(const char *node, const json_t *status, bool patient, json_t *skip)
-{
-	json_auto_t *now = NULL;
-	const json_t *package;
-	bool later = false;
+	json_t *places = json_object(), *package;
 	size_t at;
 
 	json_array_foreach(json_object_get(status, "packages"), at, package) {
 		const char *name = view_text(package, "name");
-		int code;
+		const json_t *home = json_object_get(homes, name);
 
-		/* It may have gone along with another one. */
-		if (json_object_get(skip, name) || !is_due_back(package, node) ||
-		    (now && !is_due_back(view_find(now, "packages", name), node)))
-			continue;
-		code = move_back(name, node, patient);
-		later |= code < 0;
-		if (code > 0)
-			utf8_object_set_new(skip, name, json_true());
-		if (code)
-			continue;
-		json_decref(now);
-		now = cluster_ask(node, "status", NULL);
+		if (home ? json_is_string(home) && view_is(package, "state", "running") &&
+			   !view_is(package, "node", json_string_value(home)) :
+		    is_due_back(package, node))
+			utf8_object_set_new(places, name,
+					    utf8_string(json_string_value(home) ?: node));
 	}
-	return later;
+	return places;
 }
 
-static int bring_back(const char *node, const json_t *stay)
+/* Return: one of @places whose data on its node are being brought up to date; or NULL. */
+static const char *catching_up(const json_t *status, json_t *places, const char *node)
+{
+	const json_t *home;
+	const char *name;
+
+	json_object_foreach(places, name, home)
+		if (!strcmp(json_string_value(home), node) &&
+		    cmd_replica_lags(status, view_find(status, "packages", name), node))
+			return name;
+	return NULL;
+}
+
+/* Return: places_due(), once the coordinator would accept them or time is up; or NULL. */
+static json_t *places_await(const char *node, const json_t *homes)
 {
 	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_FOREVER);
 	u64 until_ns = 0;
-	json_auto_t *skip = json_deep_copy(stay) ?: json_object();
 
 	cmd_wait_more(&wait, "waiting until %s can take its packages", node);
-	for (bool later = true; later; ) {
+	for (;;) {
 		json_auto_t *status = status_at_rest(node);
-		const char *lags;
+		json_auto_t *places = places_due(status, node, homes);
+		const char *lags = catching_up(status, places, node);
 
 		if (!status)
-			return CMD_FAILED;
-		lags = catching_up(status, node);
+			return NULL;
 		if (!until_ns || (lags && cmd_wait_elapsed_ns(&wait) < CATCH_UP_NS))
 			until_ns = base_clock_ns() + SETTLE_NS;
-		later = move_all_back(node, status, base_clock_ns() < until_ns, skip);
-		if (later && lags)
+		if (base_clock_ns() >= until_ns || cmd_move_possible(node, places))
+			return json_incref(places);
+		if (lags)
 			cmd_wait_more(&wait, "waiting until %s has the data of %s", node, lags);
-		else if (later)
+		else
 			cmd_wait_more(&wait, "waiting until %s can take its packages", node);
 	}
+}
+
+/* Packages of other nodes may have made way; it is no failure if those cannot return. */
+static int all_back_check(json_t *places, const char *node)
+{
+	json_auto_t *status = status_at_rest(node);
+	const json_t *home;
+	const char *name;
+	bool all = true;
+
+	if (!status)
+		return CMD_FAILED;
+	json_object_foreach(places, name, home) {
+		const json_t *now = view_find(status, "packages", name);
+
+		if (view_is(now, "node", json_string_value(home)) &&
+		    view_is(now, "state", "running"))
+			continue;
+		if (base_json_is(places, name, node))
+			all = false;
+		else
+			cmd_error("warning: %s is not back on %s", name, json_string_value(home));
+	}
+	return all ? CMD_OK : cmd_error("%s takes packages again, but not all are back", node);
+}
+
+static int bring_back(const char *node, const json_t *homes)
+{
+	json_auto_t *places = places_await(node, homes);
+
 	cmd_progress_end();
+	if (!places)
+		return CMD_FAILED;
+	cmd_move(&(struct cmd_move){ .member = node, .partly = true }, places);
 	tell_places(node, node, false);
-	if (json_object_size(skip) > json_object_size(stay))
-		return cmd_error("%s takes packages again, but not all are back", node);
-	return CMD_OK;
+	return all_back_check(places, node);
 }
 
 /* @before: the status before the end of the standby. */
@@ -272,7 +240,8 @@ static void tell_return(const json_t *before, const char *node, const struct cmd
 int cmd_standby_end(const char *node, const struct cmd_standby *how)
 {
 	const char *member = how->preview ? cluster_member() : node;
-	json_auto_t *args = utf8_pack("{s:s}", "node", node);
+	json_auto_t *args = utf8_pack("{s:s,s:b}", "node", node, "moves_follow",
+				      !how->preview && (how->bring_back || how->moves_follow));
 	json_auto_t *status = NULL;
 	int code = CMD_OK;
 	bool standby;
@@ -293,7 +262,7 @@ int cmd_standby_end(const char *node, const struct cmd_standby *how)
 		printf("%s takes packages again\n", node);
 	if (code || !how->bring_back)
 		return code;
-	code = how->preview ? CMD_OK : bring_back(node, how->stay);
+	code = how->preview ? CMD_OK : bring_back(node, how->homes);
 	if (!code && (how->preview || how->verbose))
 		tell_return(status, node, how);
 	return code;

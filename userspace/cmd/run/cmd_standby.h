@@ -7,15 +7,17 @@
 #include <base/base_json.h>
 
 /*
- * @stay: its keys are packages that are not brought back; may be NULL
+ * @homes: exceptions for @bring_back: by package its node, or null if it stays; may be NULL
+ * @moves_follow: a later call will have @bring_back, so no package is to fail back before
  * @force: packages may stay down, and their new nodes are not checked
  */
 struct cmd_standby {
-	const json_t *stay;
+	const json_t *homes;
 	bool force;
 	bool preview;
 	bool verbose;
 	bool bring_back;
+	bool moves_follow;
 };
 
 /* Waits until the node's packages run elsewhere.  Return: the exit status. */

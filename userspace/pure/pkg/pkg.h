@@ -130,6 +130,8 @@ struct pkg_event {
 			bool refusable;	/* LEAVE: no shutdown, and no detaching */
 			bool shutdown;	/* LEAVE: systemd asks, and no command waits */
 			struct pkg_manual manual;
+			/* MOVE: in place of @node; @package is the first one. May be NULL. */
+			const struct pkg_moves *moves;
 		} admin;
 		struct {
 			const struct pkg_found *found;

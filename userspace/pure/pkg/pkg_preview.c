@@ -9,6 +9,7 @@
 #include "pkg_layout.h"
 #include "pkg_ready.h"
 #include <pkg/admin/pkg_request.h>
+#include <pkg/admin/pkg_target_ask.h>
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
@@ -190,8 +191,10 @@ static void ask_coordinator(struct pkg *work, u16 from, const struct pkg_preview
 				       .force = ask->force, .slot = PKG_NOBODY,
 				       .manual = ask->manual };
 	u64 until_ns = work->now_ns + patience_ns(work);
+	struct pkg_moves all = { 0 };
 	struct pkg_reply reply;
 	u16 package = PKG_NOBODY;
+	u64 begun = 0;
 
 	if (ask->op < PKG_OP_LEAVE) {
 		package = pkg_settings_find(work, ask->package);
@@ -201,8 +204,19 @@ static void ask_coordinator(struct pkg *work, u16 from, const struct pkg_preview
 			request.run = pkg_move_record(work, package)->run;
 		pkg_ask_prepare(work, package, &request);
 	}
+	if (ask->moves && ask->moves->count) {
+		enum pkg_result result = pkg_target_resolve(work, ask->moves, &all, &package);
+
+		if (result != PKG_DONE)
+			return refuse(preview, result, package, 0);
+	}
 	for (;;) {
-		if (package != PKG_NOBODY)
+		begun |= pkg_target_begun(work, &all);
+		if (all.count && !pkg_target_fill(work, &all, begun, &request))
+			return;
+		if (all.count)
+			package = work->slot[request.slot].index;
+		else if (package != PKG_NOBODY)
 			request.slot = pkg_slot_asked(work, package, &request);
 		reply.answer = PKG_ANSWER_RETRY;
 		if (package == PKG_NOBODY || request.slot != PKG_NOBODY)

@@ -54,6 +54,7 @@ struct pkg_preview_ask {
 	u16 node;
 	bool force;
 	struct pkg_manual manual;
+	const struct pkg_moves *moves;
 };
 
 /**

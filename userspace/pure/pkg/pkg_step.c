@@ -87,6 +87,7 @@ static void step_view(struct pkg *pkg, const struct core_view *view, bool no_wai
 		struct pkg_slot *slot = &pkg->slot[i];
 
 		slot->todo &= ~(u32)(PKG_TODO_PROPOSE | PKG_TODO_REPORT);
+		slot->bound_for = 0;
 		if (slot->pending) {
 			slot->pending = false;
 			pkg_slot_bind(pkg, i);

@@ -202,7 +202,7 @@ enum pkg_op {
 	PKG_OP_HALT_CLUSTER,	/* cmhaltcl [-f]: halt all packages, start none */
 	PKG_OP_OPEN_CLUSTER,	/* cmruncl after a cmhaltcl that did not end: start again */
 	PKG_OP_STANDBY,		/* cmhaltnode --standby node */
-	PKG_OP_RESUME,		/* cmrunnode: the end of its standby */
+	PKG_OP_RESUME,		/* cmrunnode: the end of its standby; force: moves follow */
 };
 
 /**
@@ -222,6 +222,26 @@ struct pkg_manual {
 	bool restart;
 	bool discard;
 	bool recover;
+};
+
+/* So many moves fit into one request. */
+#define PKG_MOVES_MAX	64
+
+/**
+ * struct pkg_move_item - a package, and the node to which it is to move
+ * @id: the package's index in the configuration; between the nodes its slot
+ * @node: 0: the best other one
+ * @run: between the nodes, the low byte of the run that was seen
+ */
+struct pkg_move_item {
+	u32 id : 12;
+	u32 node : 12;
+	u32 run : 8;
+};
+
+struct pkg_moves {
+	u8 count;
+	struct pkg_move_item item[PKG_MOVES_MAX];
 };
 
 enum pkg_result {

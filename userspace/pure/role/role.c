@@ -17,6 +17,7 @@ static const struct {
 	{ "runpkg", ROLE_PACKAGE_ADMIN },
 	{ "haltpkg", ROLE_PACKAGE_ADMIN },
 	{ "movepkg", ROLE_PACKAGE_ADMIN },
+	{ "movepkgs", ROLE_PACKAGE_ADMIN },
 	{ "restartpkg", ROLE_PACKAGE_ADMIN },
 	{ "modpkg", ROLE_PACKAGE_ADMIN },
 	{ "maintenance", ROLE_PACKAGE_ADMIN },

@@ -476,6 +476,10 @@ static void begin_package(struct cmcld *cmcld, struct entry *entry,
 		       "has ended", PKG_ADMIN_MAX);
 		return;
 	}
+	if (request->moves.count && request->generation != cmcld->conf->cluster.generation) {
+		finish(cmcld, entry, EAGAIN, "the configuration has just changed; try again");
+		return;
+	}
 	entry->stage = PACKAGES;
 	if (request->op == CMCLD_OP_LEAVE && request->force)
 		cmcld_outage_leave(cmcld);

@@ -52,11 +52,11 @@ enum cmcld_op {
 	CMCLD_OP_HALT_PACKAGES,	/* force: of the whole cluster */
 	CMCLD_OP_RUN_PACKAGE,	/* package, node or 0 */
 	CMCLD_OP_HALT_PACKAGE,
-	CMCLD_OP_MOVE_PACKAGE,
+	CMCLD_OP_MOVE_PACKAGE,	/* or moves, with the first one's package */
 	CMCLD_OP_ENABLE_PACKAGE,
 	CMCLD_OP_DISABLE_PACKAGE,
 	CMCLD_OP_STANDBY,	/* node, force */
-	CMCLD_OP_RESUME,	/* node */
+	CMCLD_OP_RESUME,	/* node, force */
 	CMCLD_OP_DETACH,	/* prepare a LEAVE with "detached" */
 	CMCLD_OP_SET_RESOURCE,	/* resource, value */
 	CMCLD_OP_RESET_COUNT,	/* package, service; or resource */
@@ -84,6 +84,7 @@ struct cmcld_request {
 	bool detached;
 	bool patient;		/* LEAVE: it waits for holds instead of being refused */
 	struct pkg_manual manual;
+	u64 generation;		/* of the configuration to which @moves refers */
 	char resource[CONF_NAME_MAX + 1];
 	s32 value;
 	u32 from, to;		/* conf_outline_digest() of a run, and of the configuration */
@@ -96,7 +97,10 @@ struct cmcld_request {
 	bool disable;
 	struct base_key key[2];
 	struct hold_thing thing;
-	struct attr_write write;
+	union {
+		struct attr_write write;
+		struct pkg_moves moves;
+	};
 	struct pkg_preview_room *room;
 };
 
@@ -169,6 +173,8 @@ struct cmcld_wires {
 
 static_assert(sizeof(struct cmcld_request) <= CMCLD_REQUEST_SMALL &&
 	      sizeof(struct cmcld_reply) <= CMCLD_REQUEST_SMALL, "they need no large block");
+
+static_assert(sizeof(struct pkg_moves) <= sizeof(struct attr_write), "an initialiser clears both");
 
 /* One of the two queues, or NULL. */
 static inline struct cmcld_queue *cmcld_wire_create(void)

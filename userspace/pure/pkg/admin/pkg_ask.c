@@ -6,6 +6,7 @@
  */
 #include "pkg_move_ask.h"
 #include "pkg_request.h"
+#include "pkg_target_ask.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
@@ -167,6 +168,8 @@ void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
 		ask->about = ask->package;
 		if (ask->package == PKG_NOBODY)
 			pkg_ask_over(ask, PKG_E_NO_PACKAGE);
+		else if (event->admin.moves && event->admin.moves->count)
+			pkg_target_ask_begin(pkg, ask, event->admin.moves);
 		else
 			pkg_ask_prepare(pkg, ask->package, &ask->request);
 	}
@@ -275,6 +278,7 @@ void pkg_ask_news(struct pkg *pkg, u16 n)
 			continue;
 		if (ask->request.op == PKG_OP_MOVE)
 			pkg_move_ask_news(pkg, ask, n);
+		pkg_target_ask_news(pkg, ask);
 		if (ask->request.op >= PKG_OP_LEAVE || ask->request.slot == n ||
 		    pkg_bit_get(ask->move.slots, n) ||
 		    (!ask->request.node && pkg->slot[n].bound_node &&
@@ -287,7 +291,7 @@ static void send_now(struct pkg *pkg, struct pkg_ask *ask)
 {
 	struct pkg_reply reply;
 
-	if (!pkg->view.epoch)
+	if (!pkg->view.epoch || (ask->move.all.count && !pkg_target_ask_next(pkg, ask)))
 		return;
 	if (ask->package != PKG_NOBODY)
 		ask->request.slot = pkg_slot_asked(pkg, ask->package, &ask->request);
@@ -437,6 +441,8 @@ static void settle(struct pkg *pkg, struct pkg_ask *ask)
 		watch_leave(pkg, ask);
 	else if (!reached(pkg, ask))
 		return;
+	else if (ask->move.all.count)
+		pkg_target_ask_watch(pkg, ask);
 	else if (ask->request.op >= PKG_OP_STANDBY)
 		pkg_drain_watch(pkg, ask);
 	else if (ask->request.op >= PKG_OP_HALT_CLUSTER)

@@ -18,12 +18,15 @@ enum pkg_ask_phase {
  * @turned: it goes back, because of the package in @slot
  * @stayed: slot plus 1 of a package whose migration has failed
  * @slots: of the packages that it halts
+ * @all: of a request with several moves; @begun has a bit for each that was seen in its record
  */
 struct pkg_ask_move {
 	u16 node;
 	bool turned;
 	u16 slot, stayed;
 	u8 slots[PKG_SLOT_BYTES];
+	struct pkg_moves all;
+	u64 begun;
 };
 
 /* A request of an administrator on this node. */

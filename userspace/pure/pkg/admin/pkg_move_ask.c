@@ -7,9 +7,17 @@
 #include <pkg/decide/pkg_restart.h>
 #include <pkg/migrate/pkg_migrate.h>
 
-void pkg_move_ask_begin(const struct pkg *pkg, struct pkg_ask *ask)
+void pkg_move_ask_follow(const struct pkg *pkg, struct pkg_ask *ask, u16 package)
 {
 	struct pkg_party party = { 0 };
+
+	pkg_party_collect(pkg, package, true, &party);
+	for (u16 i = 0; i < party.count; i++)
+		pkg_bit_set(ask->move.slots, pkg->settings[party.package[i]].slot, true);
+}
+
+void pkg_move_ask_begin(const struct pkg *pkg, struct pkg_ask *ask)
+{
 	u16 n = pkg->settings[ask->package].slot;
 
 	if (ask->request.manual.restart)
@@ -19,9 +27,7 @@ void pkg_move_ask_begin(const struct pkg *pkg, struct pkg_ask *ask)
 	/* Later this tells the coordinator whether the package has moved meanwhile. */
 	if (!ask->request.run)
 		ask->request.run = pkg->slot[n].record.run;
-	pkg_party_collect(pkg, ask->package, true, &party);
-	for (u16 i = 0; i < party.count; i++)
-		pkg_bit_set(ask->move.slots, pkg->settings[party.package[i]].slot, true);
+	pkg_move_ask_follow(pkg, ask, ask->package);
 }
 
 void pkg_move_ask_accepted(struct pkg_ask *ask, const struct pkg_reply *reply)
@@ -91,19 +97,26 @@ static void end_elsewhere(const struct pkg *pkg, struct pkg_ask *ask)
 	pkg_ask_over(ask, PKG_E_NOT_MOVED);
 }
 
-void pkg_move_ask_watch(const struct pkg *pkg, struct pkg_ask *ask)
+bool pkg_move_ask_waits(const struct pkg *pkg, const struct pkg_ask *ask)
 {
-	const struct pkg_record *own = &pkg->slot[ask->request.slot].record;
-
-	pkg_bit_set(ask->move.slots, ask->request.slot, true);
 	for (u16 n = 0; n < pkg->slot_count; n++) {
 		const struct pkg_record *r = &pkg->slot[n].record;
 
 		if (pkg_bit_get(ask->move.slots, n) &&
 		    (r->target || r->state == PKG_STARTING || r->state == PKG_HALTING ||
 		     pkg->slot[n].gone_ns || pkg_migrates(r)))
-			return;
+			return true;
 	}
+	return false;
+}
+
+void pkg_move_ask_watch(const struct pkg *pkg, struct pkg_ask *ask)
+{
+	const struct pkg_record *own = &pkg->slot[ask->request.slot].record;
+
+	pkg_bit_set(ask->move.slots, ask->request.slot, true);
+	if (pkg_move_ask_waits(pkg, ask))
+		return;
 	if (ask->request.manual.restart)
 		return pkg_restart_ask_end(pkg, ask);
 	if (end_if_down(pkg, ask, ask->request.slot))

@@ -15,6 +15,7 @@
 #include <pkg/decide/pkg_multi.h>
 #include <pkg/decide/pkg_recall.h>
 #include <pkg/decide/pkg_restart.h>
+#include <pkg/decide/pkg_target.h>
 #include <pkg/migrate/pkg_migrate.h>
 #include <pkg/pkg_detach.h>
 #include <pkg/place/pkg_after.h>
@@ -66,12 +67,17 @@ void pkg_request_refuse(const struct pkg *pkg, const struct pkg_obstacle *obstac
 	reply->node = obstacle->node;
 }
 
-/* A node that has refused the package is avoided for a moment. The answer is to ask again. */
-static bool just_refused(const struct pkg *pkg, u16 package)
+void pkg_request_refuse_move(const struct pkg *pkg, const struct pkg_obstacle *obstacle,
+			     u16 package, struct pkg_reply *reply)
 {
-	u16 slot = pkg->settings[package].slot;
+	u16 slot = package == PKG_NOBODY ? reply->slot : pkg->settings[package].slot;
 
-	return slot != PKG_NOBODY && pkg->now_ns < pkg->slot[slot].avoid_until_ns;
+	/* A node that has refused the package is avoided for a moment: then ask again. */
+	if (obstacle->result == PKG_RESULTS || pkg->now_ns < pkg->slot[slot].avoid_until_ns)
+		return;
+	pkg_request_refuse(pkg, obstacle, reply);
+	if (slot != reply->slot)
+		reply->about = (u16)(slot + 1);
 }
 
 /* Checks @node, or chooses one if it is 0. Return: the node; 0: the request is answered. */
@@ -258,11 +264,14 @@ static bool move_follow(struct work *w)
 
 static void request_move(struct work *w)
 {
+	struct pkg_moves own = { 1, { { .id = w->slot->index, .node = w->request->node } } };
 	struct pkg_obstacle found;
 	u16 about;
 
 	if (w->pkg->cluster.state != PKG_CLUSTER_OPEN)
 		return refuse(w, PKG_E_HALTING, 0);
+	if (w->request->moves.count)
+		return pkg_target_request(w->pkg, w->request, w->reply);
 	if (move_follow(w) || w->next.target)
 		return;
 	if (w->next.state == PKG_HALTED || w->next.state == PKG_HALT_FAILED)
@@ -274,17 +283,9 @@ static void request_move(struct work *w)
 		return refuse(w, PKG_E_MIGRATING, w->next.receiver);
 	if (w->request->node == w->next.owner)
 		return refuse(w, PKG_E_RUNNING, w->next.owner);
-	found = pkg_move_check(w->pkg, w->slot->index, w->request->node, &about);
-	if (found.result == PKG_RESULTS)
-		return;
-	if (found.result != PKG_DONE) {
-		if (just_refused(w->pkg, about))
-			return;
-		pkg_request_refuse(w->pkg, &found, w->reply);
-		if (about != w->slot->index)
-			w->reply->about = (u16)(w->pkg->settings[about].slot + 1);
-		return;
-	}
+	found = pkg_move_check(w->pkg, &own, &about);
+	if (found.result != PKG_DONE)
+		return pkg_request_refuse_move(w->pkg, &found, about, w->reply);
 	if (pkg_migrate_possible(w->pkg, w->n))
 		pkg_migrate_begin(w->pkg, &w->next, PKG_WHY_ADMIN, found.node);
 	else

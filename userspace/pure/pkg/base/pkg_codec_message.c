@@ -8,6 +8,7 @@
 #define UNFIT_FIXED	38
 
 static_assert(17 + PKG_SLOT_BYTES <= PKG_MESSAGE_MAX, "a node's status is one message");
+static_assert(23 + 4 * PKG_MOVES_MAX <= PKG_MESSAGE_MAX, "a request is one message");
 static_assert(33 + PKG_RECORD_MAX <= PKG_MESSAGE_MAX, "an offer is one message");
 
 static void code_migration(struct bytes *b, struct pkg_migration *m, bool more_follows)
@@ -62,6 +63,20 @@ static void code_report(struct bytes *b, struct pkg_report *r)
 		      r->outcome <= PKG_UNABLE && r->why < PKG_WHY_COUNT && r->slot < PKG_SLOTS);
 }
 
+static void code_moves(struct bytes *b, struct pkg_moves *moves)
+{
+	BYTES_FIELD(b, moves->count, 1);
+	bytes_require(b, moves->count <= PKG_MOVES_MAX);
+	for (u8 i = 0; i < moves->count && i < PKG_MOVES_MAX; i++) {
+		struct pkg_move_item *item = &moves->item[i];
+		u32 bits = item->id | item->node << 12 | (u32)item->run << 24;
+
+		BYTES_FIELD(b, bits, 4);
+		*item = (struct pkg_move_item){ bits & 0xfff, bits >> 12 & 0xfff, bits >> 24 };
+		bytes_require(b, item->id < PKG_SLOTS && item->node <= CORE_NODE_ID_MAX);
+	}
+}
+
 static void code_request(struct bytes *b, struct pkg_request *r)
 {
 	BYTES_FIELD(b, r->id, 8);
@@ -72,10 +87,12 @@ static void code_request(struct bytes *b, struct pkg_request *r)
 	BYTES_FLAGS(b, &r->force, &r->again, &r->cancel, &r->manual.maintenance,
 		    &r->manual.abandon, &r->manual.restart, &r->manual.discard,
 		    &r->manual.recover);
-	if (bytes_optional(b, r->manual.omit || r->repeat, 1))
+	if (bytes_optional(b, r->manual.omit || r->repeat || r->moves.count, 1))
 		BYTES_FIELD(b, r->manual.omit, 1);
-	if (bytes_optional(b, r->repeat, 1))
+	if (bytes_optional(b, r->repeat || r->moves.count, 1))
 		BYTES_FLAGS(b, &r->repeat);
+	if (bytes_optional(b, r->moves.count, 1))
+		code_moves(b, &r->moves);
 	bytes_require(b, r->op <= PKG_OP_RESUME && r->node <= CORE_NODE_ID_MAX &&
 		      (r->slot < PKG_SLOTS || r->op >= PKG_OP_HALT_CLUSTER));
 }

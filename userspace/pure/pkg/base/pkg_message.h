@@ -86,6 +86,7 @@ struct pkg_request {
 	bool cancel;
 	bool repeat;		/* for now it asks only that a failed halt be repeated */
 	struct pkg_manual manual;
+	struct pkg_moves moves;	/* MOVE: release 0.6 sees only the first, in @slot and @node */
 };
 
 struct pkg_reply {

@@ -58,6 +58,7 @@ struct pkg_slot {
 	u64 aged_ns;			/* when the age of the last reset was committed */
 	struct pkg_report report;	/* newest from the owner; kind NONE: none */
 	u16 drained, tried;		/* see pkg_drain_seen() */
+	u16 bound_for;			/* see pkg_target.h; 0: no node */
 	u16 avoid;			/* refused last */
 	u64 avoid_until_ns;
 	u8 refusals;			/* since it last ran */
@@ -89,6 +90,7 @@ struct pkg {
 	u64 safe_incarnation[CORE_NODE_ID_MAX + 1];
 	u64 fenced_incarnation[CORE_NODE_ID_MAX + 1];	/* see pkg_await_fencing() */
 	u64 full_ns[CORE_NODE_ID_MAX + 1];	/* the end of the full wait for it */
+	u64 return_ns[CORE_NODE_ID_MAX + 1];	/* see pkg_drain_plan() */
 	struct pkg_node_status node[CORE_NODE_ID_MAX + 1];
 	struct pkg_prober prober[CORE_NODE_ID_MAX + 1];
 	u32 probe_serial;

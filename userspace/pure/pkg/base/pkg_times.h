@@ -9,6 +9,8 @@
 #define PKG_REPEAT_NS		(500 * CORE_NS_PER_MS)
 /* A coordinator that is busy with the package is asked again. */
 #define PKG_RETRY_NS		(50 * CORE_NS_PER_MS)
+/* A command may wait so long for a node's data before it brings the packages back. */
+#define PKG_RETURN_NS		(600 * CORE_NS_PER_S)
 /* A proposal that did not come back is proposed again. */
 #define PKG_PROPOSE_NS		(1 * CORE_NS_PER_S)
 /* A proposal that was refused is made again after so long. */

@@ -87,6 +87,8 @@ void pkg_propose(struct pkg *pkg, u16 n, const struct pkg_record *next)
 			   next->detached == slot->record.detached;
 	pkg->plan.stale = true;
 	slot->round = pkg->round;
+	if (next->state != PKG_RUNNING || next->detached || next->maintenance || pkg_migrates(next))
+		slot->bound_for = 0;
 	slot->proposed.version = slot->known ? slot->record.version + 1 : 1;
 	slot->proposed_delete = false;
 	slot->pending = true;

@@ -61,6 +61,22 @@ void pkg_drain_advance(struct pkg *pkg, u16 n, struct pkg_record *next)
 		next->left = next->owner;
 }
 
+void pkg_drain_plan(struct pkg *pkg)
+{
+	u64 awaited = 0;
+
+	for (u16 n = 0; n < pkg->slot_count; n++) {
+		u16 node = pkg_slot_latest(&pkg->slot[n])->left;
+
+		if (!pkg_node_member(pkg, node) || pkg->now_ns >= pkg->return_ns[node])
+			continue;
+		awaited |= 1ULL << pkg_node_position(pkg, node);
+		pkg_wake(pkg, pkg->return_ns[node]);
+	}
+	for (u16 i = 0; i < pkg->settings_count && awaited; i++)
+		pkg->plan.goal[i].unchecked |= awaited;
+}
+
 void pkg_drain_propose(struct pkg *pkg, const u8 standby[PKG_NODE_BYTES])
 {
 	pkg_cluster_propose(pkg, pkg->cluster.state, pkg->cluster.owner, pkg->cluster.incarnation);
@@ -170,6 +186,7 @@ void pkg_drain_request(struct pkg *pkg, const struct pkg_request *request,
 	reply->version = pkg->cluster.version;
 	if (on == pkg_in_standby(pkg, request->node))
 		return;
+	pkg->return_ns[request->node] = !on && request->force ? pkg->now_ns + PKG_RETURN_NS : 0;
 	pkg_bit_set(next.standby, (u16)(request->node - 1), on);
 	pkg_drain_propose(pkg, next.standby);
 	reply->version = pkg->cluster_proposed.version;

@@ -24,6 +24,11 @@ void pkg_drain_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct p
 bool pkg_drain_recall(struct pkg *pkg, u16 slot);
 /* Then this sends the package back, with the AUTO_RUN that it had. */
 void pkg_drain_return(struct pkg *pkg, u16 slot, struct pkg_record *next);
+/*
+ * For the plan that is being made.  A command that ends a standby may announce that it brings the
+ * packages back.  Until it does, none goes there by choice: it might be halted again for another.
+ */
+void pkg_drain_plan(struct pkg *pkg);
 /* Proposes the cluster's record with these nodes in standby. */
 void pkg_drain_propose(struct pkg *pkg, const u8 standby[PKG_NODE_BYTES]);
 /* Return: true if it has proposed to forget nodes that are not configured any more. */

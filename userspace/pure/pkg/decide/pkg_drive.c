@@ -9,6 +9,7 @@
 #include "pkg_recall.h"
 #include "pkg_restart.h"
 #include "pkg_room.h"
+#include "pkg_target.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
@@ -48,6 +49,12 @@ static void halt(struct pkg *pkg, u16 package, u16 position)
 	    pkg_migrate_planned(pkg, n))
 		return;
 	pkg_record_halt(&next, goal->why, PKG_HALT_AUTOMATIC);
+	/* A guest that is halted in any case moves without its migration. */
+	if (pkg->slot[n].bound_for) {
+		next.home = next.owner;
+		pkg_move_send(&next, PKG_MOVE_OUT, pkg->slot[n].bound_for, PKG_HALT_AUTOMATIC);
+		pkg->plan.valid = false;
+	}
 	next.commanded |= pkg_asker_inherited(pkg, package, next.owner);
 	next.restart = !next.move && pkg_restart_interrupts(pkg, package, position);
 	if (next.restart || (!next.move && pkg_move_interrupts(pkg, package))) {
@@ -101,7 +108,7 @@ static void start(struct pkg *pkg, u16 package, u16 position)
 }
 
 /* A package that cannot go where it was sent goes back, or by its AUTO_RUN again. */
-static void drop_target(struct pkg *pkg, u16 n)
+static bool drop_target(struct pkg *pkg, u16 n)
 {
 	const struct pkg_slot *slot = &pkg->slot[n];
 	struct pkg_record next;
@@ -110,14 +117,16 @@ static void drop_target(struct pkg *pkg, u16 n)
 
 	if (!slot->record.target || slot->record.owner || slot->index == PKG_NOBODY ||
 	    !pkg_may_propose(pkg, n) || pkg->cluster.state != PKG_CLUSTER_OPEN)
-		return;
+		return false;
 	at = pkg->plan.goal[slot->index].at;
 	position = pkg_node_position(pkg, slot->record.target);
 	if (slot->record.instance ? position >= 0 && at >> position & 1 : at != 0)
-		return;
+		return false;
 	next = slot->record;
-	if (pkg_move_give_up(pkg, slot->index, &next))
-		pkg_propose(pkg, n, &next);
+	if (!pkg_move_give_up(pkg, slot->index, &next))
+		return false;
+	pkg_propose(pkg, n, &next);
+	return true;
 }
 
 /* A halted package for which the plan has no place ends its failback, or its drain. */
@@ -138,7 +147,7 @@ static void mark_stayed_down(struct pkg *pkg, u16 n)
 void pkg_drive(struct pkg *pkg, bool quiet)
 {
 	struct pkg_plan *plan = &pkg->plan;
-	bool gathered = pkg_move_gather(pkg);
+	bool settled = pkg_target_send(pkg), gathered = pkg_move_gather(pkg) && settled;
 	struct pkg_room room = { .known = false };
 
 	if (!plan->valid || pkg->now_ns >= plan->until_ns ||
@@ -148,16 +157,19 @@ void pkg_drive(struct pkg *pkg, bool quiet)
 		for (u64 set = plan->goal[i].now & ~plan->goal[i].keep; set; set &= set - 1)
 			if (!pkg_room_waits(pkg, &room, i))
 				halt(pkg, i, pkg_set_first(set));
-	for (u16 i = 0; i < pkg->settings_count; i++) {
+	if (gathered)
+		pkg_target_migrate(pkg, quiet);
+	for (u16 n = 0; n < pkg->slot_count && gathered; n++)
+		settled &= !drop_target(pkg, n);
+	/* While the plan lacks a change of some target, what it starts might be halted again. */
+	for (u16 i = 0; i < pkg->settings_count && settled; i++) {
 		const struct pkg_goal *goal = &plan->goal[pkg->by_turn[i]];
 
 		for (u64 set = goal->at & ~goal->keep; set; set &= set - 1)
 			start(pkg, pkg->by_turn[i], pkg_set_first(set));
 	}
-	for (u16 n = 0; n < pkg->slot_count && gathered; n++) {
-		drop_target(pkg, n);
+	for (u16 n = 0; n < pkg->slot_count && gathered; n++)
 		mark_stayed_down(pkg, n);
-	}
 	pkg_wake(pkg, plan->until_ns);
 	if (plan->stale)
 		pkg_wake(pkg, plan->made_ns + PKG_REPLAN_NS);

@@ -4,16 +4,24 @@
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
+#include <pkg/migrate/pkg_migrate.h>
 #include <pkg/pkg_ready.h>
 #include <pkg/place/pkg_answers.h>
 #include <pkg/place/pkg_depend.h>
 #include <pkg/place/pkg_place.h>
 #include <pkg/place/pkg_prefer.h>
 
-/* @chosen: the administrator has named the node. */
+/**
+ * struct check - one party is checked at a time, as if the others had moved
+ * @moving: the packages of all parties
+ * @to: the node of each of them; 0: it is still to be chosen
+ * @chosen: the administrator has named the party's node
+ */
 struct check {
 	struct pkg *pkg;
 	struct pkg_party party;
+	u8 moving[(CONF_PACKAGES_MAX + 7) / 8];
+	u16 to[CONF_PACKAGES_MAX];
 	bool chosen;
 	u16 about;
 };
@@ -48,20 +56,41 @@ static bool would_go(struct pkg *pkg, u16 package, u16 node)
 }
 
 /* A package on @node that needs @package elsewhere, and cannot make way; or PKG_NOBODY. */
-static u16 stranded(struct pkg *pkg, u16 package, u16 node)
+static u16 stranded(const struct check *c, u16 package, u16 node)
 {
+	struct pkg *pkg = c->pkg;
+
 	pkg_for_each_successor(edge, pkg, &pkg->settings[package]) {
 		const struct pkg_settings *other = &pkg->settings[edge->from];
+		bool moves = pkg_bit_get(c->moving, edge->from);
+		u16 place = moves ? c->to[edge->from] : pkg_move_record(pkg, edge->from)->owner;
 		bool stays = edge->location == CONF_DIFFERENT_NODE && !other->multi &&
-			     pkg_move_record(pkg, edge->from)->owner == node;
+			     place == node;
 
-		for (u16 i = 0; stays && i < other->node_count; i++)
+		for (u16 i = 0; stays && !moves && i < other->node_count; i++)
 			stays = other->node[i] == node ||
 				!would_go(pkg, edge->from, other->node[i]);
 		if (stays)
 			return edge->from;
 	}
 	return PKG_NOBODY;
+}
+
+/* A guest that migrates is on both nodes for a while, so it makes no room for another package. */
+static bool makes_room(const struct pkg *pkg, u16 package)
+{
+	return !pkg_migrate_possible(pkg, pkg->settings[package].slot);
+}
+
+static bool will_be_met(const struct check *c, const struct pkg_edge *edge, u16 node)
+{
+	if (pkg_bit_get(c->party.has, edge->to))
+		return true;
+	if (!pkg_bit_get(c->moving, edge->to))
+		return pkg_depend_met(c->pkg, edge, node);
+	if (edge->down && !makes_room(c->pkg, edge->to) && !pkg_depend_met(c->pkg, edge, node))
+		return false;
+	return edge->location == CONF_ANY_NODE || c->to[edge->to] != node;
 }
 
 static struct pkg_obstacle member_check(struct check *c, u16 package, u16 node)
@@ -71,7 +100,7 @@ static struct pkg_obstacle member_check(struct check *c, u16 package, u16 node)
 	const struct pkg_record *r = pkg_move_record(pkg, package);
 	struct pkg_obstacle found = pkg_place_obstacle(pkg, settings->slot, settings, r, node);
 	struct pkg_obstacle active = pkg_answers_check(pkg, package, node, NULL);
-	u16 other = stranded(pkg, package, node);
+	u16 other = stranded(c, package, node);
 
 	if (found.result != PKG_DONE)
 		return found;
@@ -80,7 +109,7 @@ static struct pkg_obstacle member_check(struct check *c, u16 package, u16 node)
 	if (active.result != PKG_DONE)
 		return active;
 	pkg_for_each_edge(edge, settings)
-		if (!pkg_bit_get(c->party.has, edge->to) && !pkg_depend_met(pkg, edge, node))
+		if (!will_be_met(c, edge, node))
 			return obstacle(edge->down ? PKG_E_EXCLUDED : PKG_E_DEPENDENCY, node,
 					edge->to);
 	if (!c->chosen && pkg_place_off_site(pkg, settings, r, node))
@@ -219,21 +248,77 @@ static struct pkg_obstacle node_choose(struct check *c, u16 package)
 	return best;
 }
 
-struct pkg_obstacle pkg_move_check(struct pkg *pkg, u16 package, u16 node, u16 *about)
+static void party_take(struct check *c, u16 package)
 {
-	struct check c = { .pkg = pkg, .chosen = node != 0 };
+	memset(c->party.has, 0, sizeof(c->party.has));
+	pkg_party_collect(c->pkg, package, false, &c->party);
+}
+
+/* Adds the party to the load of @node, or with @sign -1 takes it off. */
+static void party_load(struct check *c, u16 node, int sign)
+{
+	int position = pkg_node_position(c->pkg, node);
+
+	for (u16 i = 0; i < c->party.count && position >= 0; i++)
+		if (pkg_bit_get(c->pkg->load[position].has, c->party.package[i]) != (sign > 0))
+			pkg_load_add(c->pkg, &c->pkg->load[position], c->party.package[i], sign);
+}
+
+static struct pkg_obstacle party_leave(struct check *c, const struct pkg_move_item *item)
+{
+	u16 owner = pkg_move_record(c->pkg, item->id)->owner;
+	enum pkg_result result = PKG_DONE;
+
+	party_take(c, item->id);
+	for (u16 i = 0; i < c->party.count && result == PKG_DONE; i++) {
+		c->about = c->party.package[i];
+		result = state_check(c, c->about);
+		pkg_bit_set(c->moving, c->about, true);
+		c->to[c->about] = item->node;
+	}
+	if (makes_room(c->pkg, item->id))
+		party_load(c, owner, -1);
+	return obstacle(result, pkg_move_record(c->pkg, c->about)->owner, PKG_NOBODY);
+}
+
+static struct pkg_obstacle party_arrive(struct check *c, struct pkg_move_item *item)
+{
+	u16 owner = pkg_move_record(c->pkg, item->id)->owner;
 	struct pkg_obstacle found;
 
-	pkg_party_collect(pkg, package, false, &c.party);
-	for (u16 i = 0; i < c.party.count; i++) {
-		*about = c.party.package[i];
-		found = obstacle(state_check(&c, *about), pkg_move_record(pkg, *about)->owner,
-				 PKG_NOBODY);
-		if (found.result != PKG_DONE)
-			return found;
-	}
+	party_take(c, item->id);
+	c->chosen = item->node;
+	party_load(c, owner, 1);
+	found = item->node ? node_check(c, item->node) : node_choose(c, item->id);
+	if (found.result != PKG_DONE)
+		return found;
+	item->node = found.node;
+	for (u16 i = 0; i < c->party.count; i++)
+		c->to[c->party.package[i]] = item->node;
+	if (makes_room(c->pkg, item->id))
+		party_load(c, owner, -1);
+	party_load(c, item->node, 1);
+	return found;
+}
+
+struct pkg_obstacle pkg_move_check(struct pkg *pkg, struct pkg_moves *moves, u16 *about)
+{
+	struct pkg_obstacle found = obstacle(PKG_DONE, 0, PKG_NOBODY);
+	bool leads[PKG_MOVES_MAX] = { false };
+	struct check c = { .pkg = pkg };
+
 	pkg_load_count(pkg);
-	found = node ? node_check(&c, node) : node_choose(&c, package);
+	for (u8 i = 0; i < moves->count && found.result == PKG_DONE; i++) {
+		leads[i] = !pkg_bit_get(c.moving, moves->item[i].id);
+		if (leads[i])
+			found = party_leave(&c, &moves->item[i]);
+		else
+			moves->item[i].node = 0;
+	}
+	for (u8 i = 0; i < moves->count && found.result == PKG_DONE; i++)
+		if (leads[i])
+			found = party_arrive(&c, &moves->item[i]);
+	pkg_load_count(pkg);
 	*about = c.about;
 	return found;
 }

@@ -48,6 +48,11 @@ static bool is_saturated(const struct pkg *pkg, u16 node)
 	return count == PKG_MIGRATIONS_MAX;
 }
 
+bool pkg_migrate_has_room(const struct pkg *pkg, u16 owner, u16 receiver)
+{
+	return !is_saturated(pkg, owner) && !is_saturated(pkg, receiver);
+}
+
 static bool failed_within(struct pkg *pkg, const struct pkg_slot *slot, u64 time_ns)
 {
 	u64 until_ns = time_ns + (slot->record.migration == PKG_MIGRATION_FAILED ?
@@ -137,7 +142,7 @@ bool pkg_migrate_planned(struct pkg *pkg, u16 n)
 	    (goal->why != PKG_WHY_FAILBACK && goal->why != PKG_WHY_PREFERENCE))
 		return false;
 	node = pkg->view.member[pkg_set_first(goal->at)].id;
-	if (pkg_migrates(&next) || is_saturated(pkg, next.owner) || is_saturated(pkg, node) ||
+	if (pkg_migrates(&next) || !pkg_migrate_has_room(pkg, next.owner, node) ||
 	    pkg_start_check(pkg, n, &next, node).result != PKG_DONE)
 		return true;
 	pkg_migrate_begin(pkg, &next, goal->why, node);

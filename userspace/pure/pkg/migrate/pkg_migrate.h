@@ -8,6 +8,8 @@
 /* Would a voluntary move of slot @n be a migration now? */
 bool pkg_migrate_possible(const struct pkg *pkg, u16 n);
 void pkg_migrate_begin(struct pkg *pkg, struct pkg_record *next, enum pkg_reason why, u16 node);
+/* Does each of the two nodes take part in less than PKG_MIGRATIONS_MAX? */
+bool pkg_migrate_has_room(const struct pkg *pkg, u16 owner, u16 receiver);
 
 /**
  * pkg_migrate_or_halt - take a package off a node that leaves, or is in standby

@@ -12,6 +12,7 @@
 #include "pkg_prefer.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
+#include <pkg/decide/pkg_drain.h>
 #include <pkg/migrate/pkg_migrate.h>
 #include <pkg/pkg_ready.h>
 
@@ -259,6 +260,7 @@ void pkg_plan_make(struct pkg *pkg)
 	memset(plan->on, 0, pkg->view.count * sizeof(plan->on[0]));
 	read_records(pkg);
 	pkg_ready_plan(pkg);
+	pkg_drain_plan(pkg);
 	for (u16 i = 0; i < pkg->settings_count; i++) {
 		u16 package = pkg->by_depth[i];
 

@@ -35,11 +35,25 @@ static bool changes(const struct cmcld_asked *asked)
 	return role_needed(asked->op->name) != ROLE_ROOT || !strcmp(asked->op->name, "reload");
 }
 
+/* A request with several moves needs the role for each of their packages. */
+static bool is_allowed(const struct cmcld_asker *asker, const char *op, json_t *args, char *error)
+{
+	const struct role_user user = cmcld_who_user(asker->who);
+	json_t *move, *moves = strcmp(op, "movepkgs") ? NULL : json_object_get(args, "moves");
+	size_t at;
+
+	json_array_foreach(moves, at, move)
+		if (!is_allowed(asker, "movepkg", move, error))
+			return false;
+	return json_array_size(moves) ||
+	       role_allows(asker->conf, &user, op,
+			   json_string_value(json_object_get(args, "package")), error);
+}
+
 int cmcld_asked_read(struct cmcld_asked *asked, const struct cmcld_job_op *ops,
 		     const struct cmcld_asker *asker, const char *op, json_t *args,
 		     char error[CMCLD_ASKED_ERROR_MAX])
 {
-	const struct role_user user = cmcld_who_user(asker->who);
 	const struct cmcld_job_op *entry = ops;
 	int code;
 
@@ -55,8 +69,7 @@ int cmcld_asked_read(struct cmcld_asked *asked, const struct cmcld_job_op *ops,
 	asked->op = entry;
 	if (changes(asked))
 		cmcld_who_what(asked->what, op, asked->args);
-	if (!role_allows(asker->conf, &user, op,
-			 json_string_value(json_object_get(asked->args, "package")), error))
+	if (!is_allowed(asker, op, asked->args, error))
 		return EACCES;
 	if (asked->preview && !entry->preview)
 		return refuse(error, EOPNOTSUPP, "there is no preview of this operation");

@@ -173,6 +173,50 @@ static void op_movepkg(struct cmcld_job *job, json_t *args)
 	package_op(job, args, CMCLD_OP_MOVE_PACKAGE);
 }
 
+static bool arg_move(struct cmcld_job *job, json_t *move, struct cmcld_request *request)
+{
+	const struct conf *conf = cmcld_job_conf(job);
+	struct cmcld_request own = { 0 };
+	u16 index;
+
+	if (!json_is_string(json_object_get(move, "package")))
+		return refuse(job, EINVAL, "each one needs a package", "moves");
+	if (!arg_package(job, move, &own))
+		return false;
+	index = (u16)(conf_package_by_name(conf, own.package) - conf->package);
+	for (u8 i = 0; i < request->moves.count; i++)
+		if (request->moves.item[i].id == index)
+			return refuse(job, EINVAL, "the package is named twice", own.package);
+	if (!request->moves.count)
+		memcpy(request->package, own.package, sizeof(own.package));
+	request->moves.item[request->moves.count++] =
+		(struct pkg_move_item){ .id = index, .node = own.node };
+	return true;
+}
+
+static void op_movepkgs(struct cmcld_job *job, json_t *args)
+{
+	struct cmcld_request request = {
+		.op = CMCLD_OP_MOVE_PACKAGE, .generation = cmcld_job_conf(job)->cluster.generation,
+	};
+	json_t *move, *moves = json_object_get(args, "moves");
+	size_t at;
+
+	if (!json_array_size(moves) || json_array_size(moves) > PKG_MOVES_MAX) {
+		refuse(job, EINVAL, "a list of 1 to 64 moves is expected", "moves");
+		return;
+	}
+	json_array_foreach(moves, at, move)
+		if (!arg_move(job, move, &request))
+			return;
+	if (cmcld_job_is_preview(job)) {
+		cmcld_preview_start(job, args, &request);
+		return;
+	}
+	tell_halting(job, &request);
+	cmcld_guard_ask(job, args, &request, cmcld_job_end);
+}
+
 static void op_modpkg(struct cmcld_job *job, json_t *args)
 {
 	bool enable = json_is_true(json_object_get(args, "enable"));
@@ -345,7 +389,7 @@ static void op_standby(struct cmcld_job *job, json_t *args)
 	bool begins = !strcmp(cmcld_job_op(job), "standby");
 	struct cmcld_request request = {
 		.op = begins ? CMCLD_OP_STANDBY : CMCLD_OP_RESUME,
-		.force = json_is_true(json_object_get(args, "force")),
+		.force = json_is_true(json_object_get(args, begins ? "force" : "moves_follow")),
 	};
 
 	if (!arg_node(job, args, &request.node))
@@ -447,6 +491,7 @@ const struct cmcld_job_op cmcld_ops[] = {
 	{ "runpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_runpkg },
 	{ "haltpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_haltpkg },
 	{ "movepkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_movepkg },
+	{ "movepkgs", .preview = true, .start = op_movepkgs },
 	{ "restartpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_movepkg },
 	{ "modpkg", .preview = true, .arg = { ARG_ENABLE, ARG_PACKAGE }, .start = op_modpkg },
 	{ "maintenance", .preview = true, .arg = { ARG_ENABLE, ARG_PACKAGE }, .start = op_modpkg },

@@ -117,6 +117,7 @@ static void answer(struct cmcld_job *job, const struct cmcld_request *wish,
 		      cmcld_request_package_op(wish->op),
 		.join = wish->op == CMCLD_OP_JOIN, .package = wish->package,
 		.node = wish->node, .force = wish->force, .manual = wish->manual,
+		.moves = &wish->moves,
 	};
 	struct pkg_preview *preview = malloc(sizeof(*preview));
 	char text[CMCLD_WHY_MAX];

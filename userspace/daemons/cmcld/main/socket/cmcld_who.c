@@ -52,10 +52,15 @@ static void add(char what[CMCLD_WHAT_MAX], const char *before, const char *text)
 
 void cmcld_who_what(char what[CMCLD_WHAT_MAX], const char *op, const json_t *args)
 {
-	const json_t *enable = json_object_get(args, "enable");
+	const json_t *enable = json_object_get(args, "enable"), *move;
+	size_t at;
 
 	base_str_print(what, CMCLD_WHAT_MAX, "%s", op);
 	add(what, " ", json_string_value(json_object_get(args, "package")));
+	json_array_foreach(json_object_get(args, "moves"), at, move) {
+		add(what, at ? ", " : " ", json_string_value(json_object_get(move, "package")));
+		add(what, " node ", json_string_value(json_object_get(move, "node")));
+	}
 	add(what, " ", json_string_value(json_object_get(args, "interface")));
 	add(what, " ", json_string_value(json_object_get(args, "service")));
 	add(what, " node ", json_string_value(json_object_get(args, "node")));

@@ -484,6 +484,7 @@ void cmcld_pkg_ask(struct cmcld *cmcld, u64 id, enum pkg_op op,
 				!request->detached;
 	event.admin.shutdown = request->patient;
 	event.admin.manual = request->manual;
+	event.admin.moves = &request->moves;
 	base_str_print(event.admin.package, sizeof(event.admin.package), "%s",
 		       request->package);
 	give(cmcld, &event);
