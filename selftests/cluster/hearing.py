@@ -21,6 +21,7 @@ import said_alerts
 import said_commands
 import said_now
 import said_past
+import twice
 from world import Finding, instances
 
 RIGHT, WRONG, UNKNOWN = "right", "wrong", said_past.UNKNOWN
@@ -96,7 +97,14 @@ class Hearing:
     def counts(self):
         return dict(collections.Counter(self.verdicts.values()))
 
+    def _halts_judge(self):
+        # A coordinator of the previous release moves one package after the other.
+        mixed = self.earlier and not self.world.release
+        if not mixed and (text := twice.objection(self.known())):
+            raise Finding("halted twice", text)
+
     def finish(self):
+        self._halts_judge()
         if wrong := [text for text, verdict in self.verdicts.items() if verdict == WRONG]:
             raise Finding("wrong statement", "\n".join(wrong))
 
@@ -256,6 +264,7 @@ class Hearing:
         if not heard:
             self.player.say("the cluster is not at rest", 8)
             return
+        self._halts_judge()
         self._heard = heard[0]
         self._keep(heard[1])
         if any("alert_command" in version for version in self.player.book.ever[book.CLUSTER]):

@@ -88,7 +88,7 @@ def _obstacles(past, node, when):
     return found
 
 
-def _broken(past, actions, begin, end):
+def broken(past, actions, begin, end):
     """The names for which one of these actions has failed on some node in that time."""
     pattern = rf"work break (?:{actions}) (\w+)"
     return {name for node in past.machines for deed in _given(past, node, pattern)
@@ -178,7 +178,7 @@ def _commanded(past, reset):
     accidents = [deed for deed in past.done(ACCIDENTS, since, reset.when)
                  if deed.text != f"down {reset.node}" or deed.begin < reset.when - SLACK_S]
     if (commands and not accidents and not _is_tied(past, reset.package) and
-            not _broken(past, "start|started|probe", since, reset.when)):
+            not broken(past, "start|started|probe", since, reset.when)):
         return f"only a command had asked for the halt: {commands[-1].text}"
     return None
 
@@ -237,7 +237,7 @@ def _keep_failing(past, package, begin, end):
     # A start that hangs draws one round out.
     if past.done(f"{CHANGES}|^fault .* break hang", begin, end):
         return []
-    words = _broken(past, "start|started|stop", end, end) | {TYPO}
+    words = broken(past, "start|started|stop", end, end) | {TYPO}
     failing = [other for other in past.versions if other != package and
                any(_mentions(past, other, word) for word in words)]
     started = [run for run in past.runs if begin < run.first < end]

@@ -24,6 +24,7 @@ import mishaps
 import night
 import player
 import repair
+import tiers
 import world
 
 
@@ -53,6 +54,8 @@ def _seeded(play, job):
     operator = (repair.Repair if repair.has_repair(seed) else
                 growth.Growth if growth.has_growth(seed) else
                 mishaps.Mishaps if mishaps.has_mishaps(seed) else admin.Admin)
+    if tiers.has_tiers(seed):
+        operator = tiers.equip(operator)
     if fences:
         operator = fenced.equip(operator)
     return itertools.chain(hearing.with_questions(operator(play, seed).steps()),

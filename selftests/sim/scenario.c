@@ -26,6 +26,7 @@ static const struct scenario *const tables[] = {
 	scenario_power,
 	scenario_fence,
 	scenario_rival,
+	scenario_tiers,
 };
 
 static struct story the_story;
@@ -77,6 +78,9 @@ void scenario_params(const struct scenario *scenario, struct sim_params *params,
 	params->faults_end_ns = 40 * params->timeout_ns;
 	if (params->isolation_ns)
 		params->faults_end_ns += 5 * params->timeout_ns;
+	params->placement = params->undisturbed = scenario->arbiter & SCENARIO_TIERS;
+	if (params->undisturbed)
+		params->faults_end_ns *= 2;
 	params->reboot = false;
 	sim_rng_init(&rng, seed, 7);
 	for (end = 0; end < SIM_ENDS_MAX; end++)

@@ -17,6 +17,7 @@ enum {
 	SCENARIO_LUN = 4,
 	SCENARIO_ISOLATION = 8,
 	SCENARIO_LONG = 16,	/* the timeout is 10 s instead of 1 s */
+	SCENARIO_TIERS = 32,	/* the packages of sim_mix.h, but none of its commands */
 	SCENARIO_GUESTS = 64,
 	SCENARIO_POWER = 128,	/* each node has a fence device */
 	SCENARIO_REQUIRED = 256,	/* no takeover without it */
@@ -104,5 +105,6 @@ extern const struct scenario scenario_guests[];
 extern const struct scenario scenario_power[];
 extern const struct scenario scenario_fence[];
 extern const struct scenario scenario_rival[];
+extern const struct scenario scenario_tiers[];
 
 #endif

@@ -123,7 +123,8 @@ static int run_one(const struct options *options, u64 seed, const struct scenari
 	if (options->isolation && !params.isolation_ns)
 		params.isolation_ns = SIM_ISOLATION_TIMEOUTS * params.timeout_ns;
 	params.guests |= options->guests;
-	params.real_packages |= options->packages || options->holds || options->placement ||
+	params.placement |= options->placement;
+	params.real_packages |= options->packages || options->holds || params.placement ||
 				options->replicas || options->recovery || params.guests;
 	/* An override gives up what only the lost nodes know of these packages. */
 	if (params.real_packages)
@@ -132,7 +133,6 @@ static int run_one(const struct options *options, u64 seed, const struct scenari
 	/* The pauses between attempts have grown while the faults lasted. */
 	if (params.recovery)
 		params.converge_ns += 2 * params.faults_end_ns;
-	params.placement = options->placement;
 	if (params.placement)
 		params.converge_ns += 3 * SIM_MIX_REST_NS;
 	if (params.placement && params.recovery)

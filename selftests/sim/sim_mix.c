@@ -37,6 +37,17 @@ static void tie(struct sim_rng *rng, struct conf *conf, u32 from, u32 to, bool r
 	}
 }
 
+/* Each package needs the one before it, mostly on any node. */
+static void chain(struct sim_rng *rng, struct conf *conf, u32 from, bool remote)
+{
+	bool multi = conf->package[from].type != CONF_FAILOVER;
+	bool after_multi = conf->package[from - 1].type != CONF_FAILOVER;
+	bool local = multi ? after_multi : !sim_rng_below(rng, 4) || (!remote && !after_multi);
+
+	if (local || remote || after_multi)
+		depend(conf, from, from - 1, local ? CONF_SAME_NODE : CONF_ANY_NODE, false);
+}
+
 static bool is_tied(const struct conf *conf, u32 from, u32 to)
 {
 	const struct conf_package_placement *own = &conf->package[from].placement;
@@ -103,6 +114,7 @@ static void order(const struct sim_params *params, struct conf *conf)
 void sim_mix_configure(const struct sim_params *params, struct conf *conf)
 {
 	struct sim_rng rng;
+	bool chained = params->seed % 8 > (params->undisturbed ? 2 : 5);
 	u32 multi, ranking;
 
 	sim_rng_init(&rng, params->seed, STREAM);
@@ -128,10 +140,13 @@ void sim_mix_configure(const struct sim_params *params, struct conf *conf)
 			package->type = CONF_MULTI_NODE;
 		} else {
 			package->priority = (u16)(ranking == 2 ? 10 - p : ranking * (p + 1));
-			package->failover_policy = sim_rng_below(&rng, 4);
+			/* The scenario also sends packages to other sites. */
+			package->failover_policy = sim_rng_below(&rng, params->undisturbed ? 3 : 4);
 			package->failback_policy = !sim_rng_below(&rng, 3);
 		}
-		for (u32 q = 0; q < p; q++)
+		if (chained && p)
+			chain(&rng, conf, p, ranking != 2);
+		for (u32 q = 0; q < p && !chained; q++)
 			tie(&rng, conf, p, q, ranking != 2);
 	}
 	for (u32 p = 0; p < params->packages && params->seed % 2; p++)
@@ -147,7 +162,20 @@ bool sim_mix_is_multi(const struct sim_world *world, u32 package)
 
 bool sim_mix_ends_halted(const struct sim_world *world, u32 package)
 {
-	return world->params.seed % 7 == package && !sim_mix_has_tiers(&world->params);
+	return world->params.seed % 7 == package && !sim_mix_has_tiers(&world->params) &&
+	       !world->params.undisturbed;
+}
+
+void sim_mix_tally(struct sim_world *world, u32 node, const struct pkg_action *action)
+{
+	struct sim_tally *tally = &world->mix.tally;
+
+	tally->started |= action->type == PKG_START;
+	if (action->type != PKG_HALT)
+		return;
+	tally->halts[node][action->package]++;
+	tally->chose |= tally->started &&
+			(action->why == PKG_WHY_FAILBACK || action->why == PKG_WHY_PREFERENCE);
 }
 
 static bool command(struct sim_world *world, u32 node, enum pkg_op op, u32 package, u32 where,
@@ -159,6 +187,28 @@ static bool command(struct sim_world *world, u32 node, enum pkg_op op, u32 packa
 	snprintf(event->admin.package, sizeof(event->admin.package), "p%u", package);
 	sim_trace(world, node, "command", "op %d, package %u, node %u", op, package, where);
 	return true;
+}
+
+void sim_mix_moves(struct pkg_event *event, const struct pkg_moves *moves)
+{
+	event->admin.op = PKG_OP_MOVE;
+	event->admin.node = 0;
+	event->admin.moves = moves;
+	snprintf(event->admin.package, sizeof(event->admin.package), "p%u", moves->item[0].id);
+}
+
+/* The move of @package takes some others along: to @where, or each to a node of its choice. */
+static void moves_add(struct sim_world *world, struct sim_rng *rng, u32 package, u32 where,
+		      struct pkg_event *event)
+{
+	static struct pkg_moves moves;
+
+	moves.count = 0;
+	for (u32 p = 0; p < world->params.packages; p++)
+		if (p == package || (!sim_mix_is_multi(world, p) && sim_rng_below(rng, 3)))
+			moves.item[moves.count++] =
+				(struct pkg_move_item){ .id = p, .node = where };
+	sim_mix_moves(event, &moves);
 }
 
 static bool mend(struct sim_world *world, u32 node, u32 package, const struct pkg_status *status,
@@ -210,6 +260,8 @@ bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 		pkg_status_get(pkg, (u16)package, &status);
 		return mend(world, node, package, &status, event);
 	}
+	if (world->params.undisturbed)
+		return false;
 	world->mix.changed_ns = world->now_ns;
 	kind = sim_rng_below(&rng, 25 * world->params.nodes);
 	if (sim_mix_has_tiers(&world->params))
@@ -223,8 +275,12 @@ bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 		if (world->mix.conf->package[p].failover_policy == CONF_SITE_PREFERRED_MANUAL &&
 		    (p == package || (kind < 6 && ops[kind] == PKG_OP_MOVE)))
 			where = 0;
-	if (kind < 6)
-		return command(world, node, ops[kind], package, where, event);
+	if (kind < 6) {
+		command(world, node, ops[kind], package, where, event);
+		if (ops[kind] == PKG_OP_MOVE && sim_rng_below(&rng, 3))
+			moves_add(world, &rng, package, where, event);
+		return true;
+	}
 	if (kind == 11) {
 		command(world, node, PKG_OP_MOVE, package,
 			sim_mix_is_multi(world, package) ? where : 0, event);

@@ -22,8 +22,14 @@ struct sim_seen {
 	bool auto_run;
 	bool not_migrated;	/* its last migration has failed */
 	u32 run, reset_age_s;
-	u16 owner, origin;
+	u16 owner, origin, left;
 	u16 failback;		/* it starts on this node after a failback; else 0 */
+};
+
+/* @chose: after a start, a package was halted for a failback or a preference */
+struct sim_tally {
+	u32 halts[SIM_NODES_MAX][SIM_PACKAGES_MAX];
+	bool started, chose;
 };
 
 /**
@@ -39,6 +45,7 @@ struct sim_mix {
 	u64 reset[SIM_NODES_MAX];
 	u32 ordered;
 	bool busy[SIM_NODES_MAX][SIM_PACKAGES_MAX];
+	struct sim_tally tally;
 	bool unfit[SIM_NODES_MAX][SIM_PACKAGES_MAX];
 	struct sim_seen seen[SIM_NODES_MAX][SIM_PACKAGES_MAX];
 };
@@ -52,6 +59,10 @@ bool sim_mix_is_multi(const struct sim_world *world, u32 package);
 bool sim_mix_is_ready(const struct sim_world *world, u32 node, u32 package);
 /* Is it to be halted by cmhaltpkg when the faults are over? All others are enabled then. */
 bool sim_mix_ends_halted(const struct sim_world *world, u32 package);
+/* Counts a start or a halt. */
+void sim_mix_tally(struct sim_world *world, u32 node, const struct pkg_action *action);
+/* Makes @event a request for @moves, of which the caller has set the items. */
+void sim_mix_moves(struct pkg_event *event, const struct pkg_moves *moves);
 /* What happens to the node in this tick. Return: false: nothing. */
 bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 		   struct pkg_event *event);

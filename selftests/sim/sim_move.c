@@ -65,7 +65,8 @@ enum pkg_outcome sim_move_outcome(struct sim_world *world, u32 node, const struc
 	struct pkg_status status;
 	struct sim_rng rng;
 
-	if (!world->params.placement || world->nemesis.over || done->type != PKG_START_DONE)
+	if (!world->params.placement || world->params.undisturbed || world->nemesis.over ||
+	    done->type != PKG_START_DONE)
 		return PKG_OK;
 	pkg_status_get(pkg, done->done.package, &status);
 	if ((status.move != PKG_MOVE_OUT && !fails_back(pkg, done->done.package, &status)) ||
@@ -176,6 +177,7 @@ void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 	seen->state = now.state;
 	seen->run = now.run;
 	seen->owner = now.node;
+	seen->left = now.left;
 	seen->move = now.move;
 	seen->auto_run = now.auto_run;
 	seen->not_migrated = now.migration.stage == PKG_MIGRATION_FAILED;

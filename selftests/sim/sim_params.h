@@ -52,6 +52,7 @@ enum sim_override_kind {
  * @lun: the arbiter is a lock LUN; @lun_copy_ns: when a node gets a copy of it; 0: never
  * @real_packages: run by pure/pkg, else by sim_app.c
  * @placement: see sim_mix.h; only with @real_packages
+ * @undisturbed: with @placement: nothing fails and nobody gives commands, except in the scenario
  * @recovery: see sim_recovery.h; only with @real_packages
  * @guests: see sim_guest.h; only with @real_packages
  * @replicas: the packages are replicas and their primary; only with @real_packages
@@ -86,6 +87,7 @@ struct sim_params {
 	u32 packages;
 	bool real_packages;
 	bool placement;
+	bool undisturbed;
 	bool holds;
 	bool replicas;
 	bool recovery;

@@ -97,6 +97,7 @@ static void script(struct sim_world *world, u32 node, const struct pkg_action *a
 
 	world->mix.ordered += world->params.placement && action->type == PKG_START &&
 			      !action->package && action->why == PKG_WHY_ADMIN;
+	sim_mix_tally(world, node, action);
 	if (world->params.placement)
 		check_placement_script(world, node, action->package, action->type == PKG_START);
 	if (world->params.recovery)
@@ -449,7 +450,7 @@ static bool breaks(const struct sim_world *world, u32 node)
 	struct sim_rng rng;
 
 	if (world->nemesis.over || world->params.healthy || world->params.seed % 3 ||
-	    world->params.recovery || world->params.guests)
+	    world->params.recovery || world->params.guests || world->params.undisturbed)
 		return false;
 	sim_rng_init(&rng, world->params.seed ^ world->now_ns, node);
 	return sim_rng_chance(&rng, 5 * PERCENT);
