@@ -10,8 +10,8 @@
 
 #include "sim_params.h"
 
-/* After so long without a change none of pure/pkg's timers brings another. */
-#define SIM_MIX_REST_NS	(2100 * CORE_NS_PER_MS)
+/* After so long without a change none of pure/pkg's timers brings another: see PKG_CALM_NS. */
+#define SIM_MIX_REST_NS	(7200 * CORE_NS_PER_MS)
 
 struct sim_world;
 

@@ -363,6 +363,7 @@ void sim_pkg_view(struct sim_world *world, u32 node, const struct core_view *vie
 
 	begin(world, node);
 	acts_on[node] = *view;
+	world->mix.changed_ns = world->now_ns;
 	event.missed = member_fence_missed(world->node[node].user.member);
 	event.no_waits = !member_waits(world->node[node].user.member,
 				       sim_node_clock(world, node), wait, MEMBER_WAITS_MAX);

@@ -105,6 +105,7 @@ def ties():
         both = guest(top) + primitive("a")
         stays_cold(Import(cib(both, tie("vm", "a"))), "take along a")
         stays_cold(Import(cib(both, tie("a", "vm"))), "node of a")
+        Import(cib(both, tie("a", "vm"))).has("vm", "priority 1")
         got = Import(cib(guest(top) + f'<clone id="c">{primitive("a")}</clone>', tie("vm", "c")))
         got.has("vm", "dependency_location same_node; live_migration yes")
         names = ["vm", *(f"v{number}" for number in range(150))]

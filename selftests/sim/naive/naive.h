@@ -51,6 +51,7 @@ struct state {
 	bool disabled[PACKAGES][NODES + 1];
 	bool unfit[PACKAGES][NODES + 1];
 	bool up[NODES + 1];
+	bool calm;	/* nothing has happened for some seconds */
 };
 
 /* The events of the result table. */

@@ -135,21 +135,34 @@ static bool end_script(bool failing)
 	return false;
 }
 
+static void pause_for(u64 span_ns)
+{
+	now_ns += span_ns;
+	feed(view.coordinator, &(struct pkg_event){ .type = PKG_TIMER });
+	deliver();
+}
+
 static void settle(void)
 {
 	int scripts = 0;
 
-	do {
+	for (;;) {
 		deliver();
 		if (resets)
 			return cluster_lose(resets);
 		if (scripts++ > SCRIPTS_MAX)
 			mismatch("packages move for ever");
-	} while (end_script(false) || end_script(true));
-	now_ns += PKG_STATUS_WAIT_NS;
-	/* The coordinator notes which packages have run. A request would wait for those records. */
-	feed(view.coordinator, &(struct pkg_event){ .type = PKG_TIMER });
-	deliver();
+		if (end_script(false) || end_script(true))
+			continue;
+		/* The coordinator notes which packages have run. A request would wait for that. */
+		pause_for(PKG_STATUS_WAIT_NS);
+		if (pkg[view.coordinator]->plan.until_ns == UINT64_MAX)
+			return;
+		pause_for(PKG_CALM_NS);
+		if (!end_script(false) && pkg[view.coordinator]->plan.until_ns == UINT64_MAX &&
+		    !end_script(true))
+			return;
+	}
 }
 
 /* Any member coordinates. It hears of the view last, when the others have reported. */
@@ -358,6 +371,7 @@ struct places cluster_plan(const enum policy *policy, struct places runs)
 			r->owner = 0;
 		}
 	}
+	own->stirred_ns = own->now_ns;
 	pkg_plan_make(own);
 	each_package(p, setup)
 		if (own->plan.goal[p].at)

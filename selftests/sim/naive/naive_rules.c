@@ -63,7 +63,7 @@ struct round {
 	const struct setup *c;
 	const struct state *s;
 	int order[PACKAGES];
-	struct places plan;
+	struct places plan, first;
 };
 
 static void sort_turns(struct round *r)
@@ -152,21 +152,11 @@ static bool ties_hold(const struct round *r, struct places *t, int actor, int p,
 	return true;
 }
 
-static bool put(struct round *r, int p, int node, bool force)
+/* The last step for @p and its @group, which have left their other nodes in @t. */
+static bool arrive(struct round *r, struct places t, int p, const bool *group, int node, bool force)
 {
-	bool group[PACKAGES] = { false };
 	const struct setup *c = r->c;
-	struct places t = r->plan;
 
-	take_along(c, p, p, group);
-	if (t.at[p] && !evict(c, &t, p, p))
-		return false;
-	each_package(q, c) {
-		if (!group[q] || q == p || t.at[q] == node)
-			continue;
-		if (!may_start(r, q, node) || (t.at[q] && !(force && evict(c, &t, p, q))))
-			return false;
-	}
 	each_package(q, c)
 		if (group[q])
 			t.at[q] = node;
@@ -183,6 +173,24 @@ static bool put(struct round *r, int p, int node, bool force)
 		return false;
 	r->plan = t;
 	return true;
+}
+
+static bool put(struct round *r, int p, int node, bool force)
+{
+	bool group[PACKAGES] = { false };
+	const struct setup *c = r->c;
+	struct places t = r->plan;
+
+	take_along(c, p, p, group);
+	if (t.at[p] && !evict(c, &t, p, p))
+		return false;
+	each_package(q, c) {
+		if (!group[q] || q == p || t.at[q] == node)
+			continue;
+		if (!may_start(r, q, node) || (t.at[q] && !(force && evict(c, &t, p, q))))
+			return false;
+	}
+	return arrive(r, t, p, group, node, force);
 }
 
 static bool is_on(const struct round *r, int q, int node)
@@ -232,8 +240,82 @@ static int cost(const struct round *r, int p, int node)
 	return sum + 10000 * (unready(r, p, node) + party_unready(r, p, node, true));
 }
 
+static void peers_collect(const struct round *r, int actor, int p, bool *group)
+{
+	const struct setup *c = r->c;
+
+	group[p] = true;
+	each_package(q, c)
+		if (!group[q] && !naive_outranks(c, q, actor) &&
+		    (c->tie[p][q] == UP_SAME ||
+		     (c->tie[q][p] == UP_SAME && r->plan.at[q] && !naive_outranks(c, actor, q))))
+			peers_collect(r, actor, q, group);
+}
+
+static bool is_trapped(const struct round *r, const bool *group)
+{
+	each_package(p, r->c) {
+		each_package(q, r->c) {
+			int node = r->plan.at[q];
+
+			if (group[p] && group[q] && !r->plan.at[p] && node &&
+			    !may_start(r, p, node) &&
+			    (!listed(r->c, p, node) || r->s->unfit[p][node] || unready(r, p, node)))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Does @q let @p of the @group move to @node? */
+static bool lets_go(const struct round *r, int actor, const bool *group, int p, int q, int node)
+{
+	const struct setup *c = r->c;
+	int at = r->plan.at[q];
+
+	if (group[q] && (c->tie[p][q] >= DOWN_SAME || c->tie[p][q] == UP_DIFFERENT))
+		return false;
+	if (c->tie[p][q] == UP_ANY && !at)
+		return false;
+	if (!is_up(c->tie[q][p]) || !at || naive_outranks(c, actor, q))
+		return true;
+	return !naive_outranks(c, q, actor) &&
+	       (c->tie[q][p] == UP_SAME ||
+		(may_start(r, q, at) && naive_tie_holds(c->tie[q][p], at, node)));
+}
+
+/* @p takes packages of its own priority away from a node that is unfit for it. */
+static bool escape(struct round *r, int p, int node, bool force)
+{
+	bool group[PACKAGES] = { false };
+	const struct setup *c = r->c;
+	struct places t = r->plan;
+
+	peers_collect(r, p, p, group);
+	if (!is_trapped(r, group))
+		return false;
+	each_package(q, c) {
+		if (!group[q])
+			continue;
+		if ((t.at[q] != node && !may_start(r, q, node)) ||
+		    (r->first.at[q] && !r->s->calm ? r->first.at[q] != node : unready(r, q, node)))
+			return false;
+		each_package(other, c)
+			if (!lets_go(r, p, group, q, other, node))
+				return false;
+		t.at[q] = 0;
+	}
+	each_package(q, c)
+		each_package(other, c)
+			if (group[q] && is_up(c->tie[other][q]) && t.at[other] &&
+			    naive_outranks(c, p, other) && !evict(c, &t, p, other))
+				return false;
+	return arrive(r, t, p, group, node, force);
+}
+
 /* Tries its nodes, best first, up to @home. */
-static void put_best(struct round *r, int p, int home, bool force)
+static void try_best(struct round *r, int p, int home, bool force,
+		     bool (*try)(struct round *r, int p, int node, bool force))
 {
 	bool tried[NODES + 1] = { false };
 
@@ -243,10 +325,15 @@ static void put_best(struct round *r, int p, int home, bool force)
 		for (const int *node = r->c->list[p]; *node; node++)
 			if (!tried[*node] && (!best || cost(r, p, *node) < cost(r, p, best)))
 				best = *node;
-		if (!best || best == home || (may_start(r, p, best) && put(r, p, best, force)))
+		if (!best || best == home || (may_start(r, p, best) && try(r, p, best, force)))
 			return;
 		tried[best] = true;
 	}
+}
+
+static void put_best(struct round *r, int p, int home, bool force)
+{
+	try_best(r, p, home, force, put);
 }
 
 /* @p leaves one that it avoids, if it alone moves and has fewer clashes where a start takes it. */
@@ -293,7 +380,7 @@ static struct places survivors(const struct setup *c, struct places runs, struct
 struct places naive_plan(const struct setup *c, const struct state *s)
 {
 	const struct places first = survivors(c, s->runs, s->runs);
-	struct round r = { .c = c, .s = s, .plan = first };
+	struct round r = { .c = c, .s = s, .plan = first, .first = first };
 
 	sort_turns(&r);
 	each_package(i, c) {
@@ -311,6 +398,8 @@ struct places naive_plan(const struct setup *c, const struct state *s)
 			put_best(&r, p, 0, false);
 		if (!r.plan.at[p])
 			put_best(&r, p, 0, true);
+		for (int force = 0; force <= 1 && !r.plan.at[p]; force++)
+			try_best(&r, p, 0, force, escape);
 	}
 	for (int i = c->packages - 1; i >= 0; i--)
 		part(&r, r.order[i], &first);
@@ -335,9 +424,17 @@ bool naive_go(const struct setup *c, struct state *s, struct places goal)
 
 bool naive_settle(const struct setup *c, struct state *s)
 {
-	for (int i = 0; i < 20; i++)
-		if (!naive_go(c, s, naive_plan(c, s)))
+	for (int i = 0; i < 20; i++) {
+		bool changed = naive_go(c, s, naive_plan(c, s));
+
+		if (changed)
+			continue;
+		s->calm = true;
+		changed = naive_go(c, s, naive_plan(c, s));
+		s->calm = false;
+		if (!changed)
 			return true;
+	}
 	return false;
 }
 

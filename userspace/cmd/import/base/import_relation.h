@@ -39,12 +39,15 @@ struct relation {
 #define each_relation(im, at) \
 	for (struct relation *at = (im)->relation; at < (im)->relation + (im)->relation_count; at++)
 
-/* @yields: of the two that exclude each other, this package gives way. @drags: the other along */
+/*
+ * @yields: of the two that exclude each other, this package gives way
+ * @drags: it takes the other along; @loose: it must not
+ */
 struct dependency {
 	struct package *other;
 	struct element *element;
 	enum conf_location location;
-	bool down, yields, drags;
+	bool down, yields, drags, loose;
 	struct dependency *next;
 };
 

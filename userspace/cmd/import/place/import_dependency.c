@@ -37,6 +37,7 @@ static void with_form(struct import *im, const struct relation *relation)
 					dependency_add(im, package, other, relation->element);
 
 	dependency->drags |= import_is_following(relation) && !relation->loose && !package->stopped;
+	dependency->loose |= relation->loose;
 	import_say(im, relation->entry, CARRIED, "package %s depends on %s on the same node",
 		   package->name, other->name);
 }

@@ -43,7 +43,7 @@ static void package_rank(struct ranking *ranking, struct package *package)
 		if (at->drags)
 			outrank(ranking, package, at->other->rank);
 		else if (at->down ? at->yields :
-			 package->peak > ranking->lowest || at->other->failback)
+			 package->peak > ranking->lowest || at->other->failback || at->loose)
 			outrank(ranking, at->other, package->peak);
 	}
 	/* The follower with the fewest nodes chooses for all. */

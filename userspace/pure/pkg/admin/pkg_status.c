@@ -376,7 +376,7 @@ const char *pkg_reason_name(enum pkg_reason reason)
 		[PKG_WHY_FAILBACK] = "failback",
 		[PKG_WHY_EXCLUDED] = "gave way to a package that excludes it",
 		[PKG_WHY_CAPACITY] = "gave its capacity to a package of higher priority",
-		[PKG_WHY_DRAGGED] = "moved with a package of higher priority",
+		[PKG_WHY_DRAGGED] = "moved with a package that could not stay",
 		[PKG_WHY_RECONFIGURED] = "its type or its nodes were changed",
 		[PKG_WHY_DISKS] = "disks lost",
 		[PKG_WHY_STORAGE] = "storage failed",

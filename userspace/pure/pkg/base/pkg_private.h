@@ -83,6 +83,7 @@ struct pkg {
 	u64 takeover_wait_ns;
 	struct core_view view;		/* epoch 0: none yet */
 	u64 view_ns, no_quorum_ns;
+	u64 stirred_ns;			/* last proposal, or change of a node's fitness */
 	bool needs_agreement;		/* see pkg_ready_expect() */
 	u64 told;			/* see pkg_told() */
 	u64 first_start_ns;		/* of packages without a record */

@@ -35,6 +35,8 @@
 #define PKG_PROBE_KEEP_NS	(60 * CORE_NS_PER_S)
 /* A package that has left a node in standby may wait so long for its start, as for a score. */
 #define PKG_DRAIN_WAIT_NS	(10 * CORE_NS_PER_S)
+/* A package moves its peers off an unfit node only when nothing has changed for so long. */
+#define PKG_CALM_NS		(5 * CORE_NS_PER_S)
 /* While packages start and halt, the plan is made again that often. */
 #define PKG_REPLAN_NS		(1 * CORE_NS_PER_S)
 /* The age of a reset is replicated that often: a later coordinator errs by less. */

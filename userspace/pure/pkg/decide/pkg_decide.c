@@ -86,6 +86,7 @@ void pkg_propose(struct pkg *pkg, u16 n, const struct pkg_record *next)
 	pkg->plan.valid &= plan_expects(slot, &slot->proposed) &&
 			   next->detached == slot->record.detached;
 	pkg->plan.stale = true;
+	pkg->stirred_ns = pkg->now_ns;
 	slot->round = pkg->round;
 	if (next->state != PKG_RUNNING || next->detached || next->maintenance || pkg_migrates(next))
 		slot->bound_for = 0;

@@ -41,6 +41,9 @@ bool pkg_room_waits(const struct pkg *pkg, struct pkg_room *room, u16 package)
 {
 	const struct pkg_goal *goal = &pkg->plan.goal[package];
 
+	/* The failed package may be waiting for this very halt. */
+	if (goal->unsupported)
+		return false;
 	if (!room->known)
 		survey(pkg, room);
 	for (u16 hops = 0; hops < pkg->settings_count; hops++) {

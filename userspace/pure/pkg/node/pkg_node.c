@@ -410,6 +410,9 @@ void pkg_node_status_take(struct pkg *pkg, u16 node, const struct pkg_node_statu
 {
 	if (pkg_ready_differs(pkg, &pkg->node[node], status))
 		pkg->plan.valid = false;
+	if (memcmp(pkg->node[node].unfit, status->unfit, sizeof(status->unfit)) ||
+	    memcmp(pkg->node[node].unready, status->unready, sizeof(status->unready)))
+		pkg->stirred_ns = pkg->now_ns;
 	memcpy(&pkg->node[node], status, sizeof(*status));
 }
 

@@ -95,21 +95,66 @@ static u64 exclusion_allows(const struct pkg_edge *edge, u64 other)
 	return edge->location == CONF_SAME_NODE ? ~other : 0;
 }
 
-/* Return: where @edge lets the group go. The other package may join the group. */
-static u64 group_follow(struct pkg *pkg, const struct pkg_edge *edge)
+/* May it move for the package being placed, provided that it goes on running? */
+static bool is_peer(const struct pkg *pkg, u16 package)
+{
+	return pkg->settings[package].rank == pkg->settings[pkg->plan.group[0]].rank &&
+	       !pkg->plan.goal[package].pinned;
+}
+
+/* Return: where the package lets the group go. */
+static u64 group_join(struct pkg *pkg, u16 package)
 {
 	struct pkg_plan *plan = &pkg->plan;
-	struct pkg_goal *other = &plan->goal[edge->to];
+	struct pkg_goal *goal = &plan->goal[package];
+
+	if (!goal->grouped)
+		plan->group[plan->group_count++] = package;
+	goal->grouped = true;
+	return goal->at | pkg_plan_may(pkg, package);
+}
+
+/* Return: where @edge lets the group go. The other package may join the group. */
+static u64 group_follow(struct pkg *pkg, const struct pkg_edge *edge, bool peers)
+{
+	const struct pkg_goal *other = &pkg->plan.goal[edge->to];
 
 	if (edge->down)
 		return exclusion_allows(edge, other->stuck |
 					(yields(pkg, edge->to) ? 0 : other->at));
-	if (edge->location != CONF_SAME_NODE || !yields(pkg, edge->to))
-		return pkg_plan_allows(pkg, edge, other->at);
-	if (!other->grouped)
-		plan->group[plan->group_count++] = edge->to;
-	other->grouped = true;
-	return other->at | pkg_plan_may(pkg, edge->to);
+	if (edge->location == CONF_SAME_NODE &&
+	    (yields(pkg, edge->to) || (peers && is_peer(pkg, edge->to))))
+		return group_join(pkg, edge->to);
+	return pkg_plan_allows(pkg, edge, other->at);
+}
+
+/* Return: where a successor lets the group go. A peer has to come along, or to start again. */
+static u64 group_lead(struct pkg *pkg, const struct pkg_edge *edge)
+{
+	const struct pkg_goal *other = &pkg->plan.goal[edge->from];
+
+	if (!other->at || yields(pkg, edge->from))
+		return UINT64_MAX;
+	if (!is_peer(pkg, edge->from))
+		return 0;
+	if (edge->location == CONF_SAME_NODE)
+		return group_join(pkg, edge->from);
+	if (!(pkg_plan_may(pkg, edge->from) & other->at))
+		return 0;
+	return edge->location == CONF_DIFFERENT_NODE ? ~other->at : UINT64_MAX;
+}
+
+/* Must two of the group be on different nodes? */
+static bool group_is_split(const struct pkg *pkg)
+{
+	const struct pkg_plan *plan = &pkg->plan;
+
+	for (u16 i = 0; i < plan->group_count; i++)
+		pkg_for_each_edge(edge, &pkg->settings[plan->group[i]])
+			if (plan->goal[edge->to].grouped &&
+			    (edge->down || edge->location == CONF_DIFFERENT_NODE))
+				return true;
+	return false;
 }
 
 /* The part of @set whose capacity is not exceeded by the group alone. */
@@ -137,10 +182,32 @@ u64 pkg_fit_group(struct pkg *pkg, u16 package)
 	plan->group_count = 1;
 	for (u16 i = 0; i < plan->group_count && set; i++)
 		pkg_for_each_edge(edge, &pkg->settings[plan->group[i]])
-			set &= group_follow(pkg, edge);
+			set &= group_follow(pkg, edge, false);
 	for (u16 i = 0; i < plan->group_count; i++)
 		plan->goal[plan->group[i]].grouped = false;
 	return set && plan->group_count > 1 ? large_enough(pkg, set) : set;
+}
+
+u64 pkg_fit_peers(struct pkg *pkg, u16 package)
+{
+	struct pkg_plan *plan = &pkg->plan;
+	u64 set;
+
+	plan->group_count = 0;
+	set = group_join(pkg, package);
+	for (u16 i = 0; i < plan->group_count && set; i++) {
+		const struct pkg_settings *settings = &pkg->settings[plan->group[i]];
+
+		pkg_for_each_edge(edge, settings)
+			set &= group_follow(pkg, edge, true);
+		pkg_for_each_successor(edge, pkg, settings)
+			set &= group_lead(pkg, edge);
+	}
+	if (group_is_split(pkg))
+		set = 0;
+	for (u16 i = 0; i < plan->group_count; i++)
+		plan->goal[plan->group[i]].grouped = false;
+	return set;
 }
 
 /* The capacities of which the package uses some, a bit each. */
@@ -242,6 +309,31 @@ bool pkg_fit_try(struct pkg *pkg, u16 position, bool force)
 {
 	pkg->plan.undo_count = 0;
 	if (attempt(pkg, position, force))
+		return true;
+	undo_to(pkg, 0);
+	return false;
+}
+
+/* The group leaves the plan, and so do its successors of lower priority. */
+static bool group_lift(struct pkg *pkg)
+{
+	const struct pkg_plan *plan = &pkg->plan;
+
+	for (u16 i = 0; i < plan->group_count; i++)
+		if (plan->goal[plan->group[i]].at)
+			take_out(pkg, plan->group[i], PKG_WHY_DRAGGED, plan->group[0]);
+	for (u16 i = 0; i < plan->group_count; i++)
+		pkg_for_each_successor(edge, pkg, &pkg->settings[plan->group[i]])
+			if (plan->goal[edge->from].at && yields(pkg, edge->from) &&
+			    !displace(pkg, edge->from, PKG_WHY_DEPENDENCY, edge->to))
+				return false;
+	return true;
+}
+
+bool pkg_fit_move(struct pkg *pkg, u16 position, bool force)
+{
+	pkg->plan.undo_count = 0;
+	if (group_lift(pkg) && attempt(pkg, position, force))
 		return true;
 	undo_to(pkg, 0);
 	return false;

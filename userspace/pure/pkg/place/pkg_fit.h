@@ -14,6 +14,13 @@ u64 pkg_fit_group(struct pkg *pkg, u16 package);
  * Return: false if it does not fit; then the plan is unchanged.
  */
 bool pkg_fit_try(struct pkg *pkg, u16 position, bool force);
+/*
+ * As pkg_fit_group(), for a package that is not in the plan. The group also gets the packages of
+ * the same priority that have to share its node: those that it needs, and their other successors.
+ */
+u64 pkg_fit_peers(struct pkg *pkg, u16 package);
+/* As pkg_fit_try(), for that group. Its packages leave their nodes even without @force. */
+bool pkg_fit_move(struct pkg *pkg, u16 position, bool force);
 /* Takes back the last pkg_fit_try(). */
 void pkg_fit_undo(struct pkg *pkg);
 

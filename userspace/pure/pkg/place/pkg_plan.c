@@ -2,7 +2,8 @@
 /*
  * Makes the plan.  It begins with the packages that run and whose dependencies are met.
  * Then each package has one turn, highest priority first.  A package displaces only
- * packages of lower priority, whose turn is still to come.
+ * packages of lower priority, whose turn is still to come.  It moves packages of its own
+ * priority only if they hold it on a node that is unfit for it: see escape().
  */
 #include "pkg_after.h"
 #include "pkg_answers.h"
@@ -12,6 +13,7 @@
 #include "pkg_prefer.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
+#include <pkg/base/pkg_table.h>
 #include <pkg/decide/pkg_drain.h>
 #include <pkg/migrate/pkg_migrate.h>
 #include <pkg/pkg_ready.h>
@@ -217,6 +219,66 @@ static void place(struct pkg *pkg, u16 package)
 		try_each(pkg, position, count, true);
 }
 
+/* The node is at fault, not the package. One that merely fails must not move healthy peers. */
+static bool is_unfit(struct pkg *pkg, u16 package, u16 position)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+	const struct core_member *member = &pkg->view.member[position];
+	const struct pkg_node_status *status = &pkg->node[member->id];
+
+	if (settings->slot == PKG_NOBODY || pkg_plan_may(pkg, package) >> position & 1)
+		return false;
+	return !pkg_place_listed(settings, member->id) ||
+	       pkg->plan.goal[package].unready >> position & 1 ||
+	       (status->incarnation == member->incarnation &&
+		pkg_bit_get(status->unfit, settings->slot));
+}
+
+/* Is a package of the group down because the others are on a node that is unfit for it? */
+static bool group_is_trapped(struct pkg *pkg)
+{
+	const struct pkg_plan *plan = &pkg->plan;
+	u64 at = 0;
+
+	for (u16 i = 0; i < plan->group_count; i++)
+		at |= plan->goal[plan->group[i]].at;
+	for (u16 i = 0; i < plan->group_count; i++)
+		for (u64 set = plan->goal[plan->group[i]].at ? 0 : at; set; set &= set - 1)
+			if (is_unfit(pkg, plan->group[i], pkg_set_first(set)))
+				return true;
+	return false;
+}
+
+/* The nodes notice one after the other that a switch fails or returns. Nothing halts meanwhile. */
+static u64 escape_allows(struct pkg *pkg, const struct pkg_goal *goal)
+{
+	u64 since_ns = pkg->stirred_ns > pkg->view_ns ? pkg->stirred_ns : pkg->view_ns;
+	u64 calm_ns = since_ns + PKG_CALM_NS;
+
+	if (!goal->keep || pkg->now_ns >= calm_ns)
+		return ~goal->unready;
+	pkg_wake(pkg, calm_ns);
+	return goal->keep;
+}
+
+/* The last resort of a package: its peers move with it to a node that is ready for them all. */
+static void escape(struct pkg *pkg, u16 package)
+{
+	const struct pkg_plan *plan = &pkg->plan;
+	u64 set = pkg_fit_peers(pkg, package);
+	u8 position[CONF_NODES_MAX];
+	u16 count;
+
+	if (!set || !group_is_trapped(pkg) || !may_displace(pkg))
+		return;
+	for (u16 i = 0; i < plan->group_count; i++)
+		set &= escape_allows(pkg, &plan->goal[plan->group[i]]);
+	count = group_order(pkg, set, position);
+	for (u16 i = 0; i < 2 * count; i++)
+		if (pkg_fit_move(pkg, position[i % count], i >= count))
+			return;
+}
+
 static void fail_back(struct pkg *pkg, u16 package)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
@@ -246,6 +308,8 @@ static void take_turn(struct pkg *pkg, u16 package)
 		place(pkg, package);
 	else if (goal->at == goal->running && pkg_fails_back(&pkg->settings[package]))
 		fail_back(pkg, package);
+	if (!goal->at && !pkg->settings[package].multi && pkg->settings[package].edge_count)
+		escape(pkg, package);
 }
 
 void pkg_plan_make(struct pkg *pkg)
@@ -263,9 +327,11 @@ void pkg_plan_make(struct pkg *pkg)
 	pkg_drain_plan(pkg);
 	for (u16 i = 0; i < pkg->settings_count; i++) {
 		u16 package = pkg->by_depth[i];
+		struct pkg_goal *goal = &plan->goal[package];
 
-		keep_supported(pkg, package, plan->goal[package].now);
-		pkg_fit_set(pkg, package, plan->goal[package].keep);
+		keep_supported(pkg, package, goal->now);
+		goal->unsupported = goal->keep != goal->now;
+		pkg_fit_set(pkg, package, goal->keep);
 	}
 	/* A package that waits for room does not get that of one which is restarted. */
 	for (u16 i = 0; i < pkg->settings_count; i++) {

@@ -51,6 +51,7 @@ struct pkg_goal {
 	bool away;
 	bool undecided;
 	bool grouped;
+	bool unsupported;	/* it has to halt whatever the plan is */
 	u8 why;
 	u16 by;
 };
