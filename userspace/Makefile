@@ -31,8 +31,10 @@ CMD_LEFT_OUT := cmd/crash/cmd_crash_without.c
 endif
 DIRS := -DCONF_DIR_SBIN=\"$(sbindir)\" -DCONF_DIR_LIBEXEC=\"$(pkglibexecdir)\" \
 	-DCONF_DIR_LIB=\"$(pkglibdir)\" -DCONF_DIR_DATA=\"$(pkgdatadir)\" -DCONF_DIR_DOC=\"$(docdir)\"
+# An initializer must clear all of a union and all padding, because structures are compared and sent.
+LANGUAGE_FLAGS := -std=gnu23 -fzero-init-padding-bits=all
 # BASE_CFLAGS may be extended by a caller with EXTRA_CFLAGS.
-BASE_CFLAGS := -std=gnu11 -Wall -Wextra -Wmissing-prototypes -Wstrict-prototypes \
+BASE_CFLAGS := $(LANGUAGE_FLAGS) -Wall -Wextra -Wmissing-prototypes -Wstrict-prototypes \
 	-Wshadow -Wno-unused-parameter -fno-strict-aliasing -D_GNU_SOURCE -D_LGPL_SOURCE \
 	-I$(TOP)/userspace/pure -I$(TOP)/userspace/lib -I$(TOP)/include/uapi \
 	-iquote $(TOP)/kmod/core -I$(B)/gen $(DIRS) -MMD -MP \
@@ -107,6 +109,8 @@ ifneq ($(SETTINGS),$(shell cat $(B)/settings 2>/dev/null))
 .PHONY: $(B)/settings
 endif
 $(B)/settings:
+	@[ "$$(echo __GNUC__ | $(CC) -E -P -x c -)" -ge 16 ] || \
+		{ echo "$(firstword $(CC)) is not GCC 16 or newer; give make CC=..." >&2; exit 1; }
 	@mkdir -p $(@D)
 	@printf '%s\n' '$(subst ','\'',$(SETTINGS))' >$@
 

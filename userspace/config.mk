@@ -14,10 +14,7 @@ NATIVE_SBIN = $(B)/sbin
 # A release is hardened unless the caller has flags of its own.  Only developers build the
 # other flavours.
 ifeq ($(FLAVOUR),release)
-# Before gcc 12, the C library warns of level 3 in every file.
-FORTIFY_IS := -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=
-FORTIFY := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS)),,$(FORTIFY_IS)$(shell $(CC) -O2 -Werror \
-	$(FORTIFY_IS)3 -E -include features.h -x c /dev/null >/dev/null 2>&1 && echo 3 || echo 2))
+FORTIFY := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS)),,-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=3)
 CFLAGS  ?= -O2 -g $(FORTIFY) -fstack-protector-strong -fstack-clash-protection -Wformat-security
 LDFLAGS ?= -Wl,-z,relro,-z,now
 else

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The Debian packages, for the host and cross-built.  selftests/vm installs the host's."""
 import re
+import shutil
 import tempfile
 
 import builds
@@ -40,11 +41,20 @@ def test(tap):
         lintian(directory)
 
 
+def cross_obstacle():
+    compiler = "aarch64-linux-gnu-gcc"
+    if output("dpkg", "--print-architecture").strip() == "arm64":
+        return "the host is an arm64 machine"
+    if not shutil.which(compiler) or int(output(compiler, "-dumpversion").split(".")[0]) < 16:
+        return f"PATH has no {compiler} of GCC 16 or newer"
+    return None
+
+
 def test_arm64(tap):
     directory = TOP / "build/deb-arm64"
-    if output("dpkg", "--print-architecture").strip() == "arm64":
+    if why := cross_obstacle():
         with tap.case("arm64: cross-built packages"):
-            raise Skip("the host is an arm64 machine")
+            raise Skip(why)
         return
     with tempfile.TemporaryDirectory() as root:
         with tap.case("arm64: the programs are hardened aarch64 ones, and dpkg is left alone"):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""User space with RHEL 9's versions of gcc, glibc and Python, which conda-forge has.
+"""User space with RHEL 9's versions of glibc and Python, which conda-forge has.
 
 The other libraries are the host's.  They need the host's glibc, so no program is linked.
 """
@@ -13,7 +13,7 @@ from builds import TOP, equal, make, output, true
 from lab import qemu
 from lab.tap import Skip
 
-PACKAGES = ("gcc_impl_linux-64=11", "sysroot_linux-64=2.34", "python=3.9", "docutils")
+PACKAGES = ("gcc_impl_linux-64=16", "sysroot_linux-64=2.34", "python=3.9", "docutils")
 OBJECTS = TOP / "build/packaged/rhel"
 # Of /usr/include, everything but the C library and the kernel.  libxml2 includes ICU's unicode/.
 HEADERS = ("gnutls", "jansson.h", "jansson_config.h", "libkdumpfile", "libmnl",
@@ -24,7 +24,7 @@ CFLAGS = "-O1 -Werror=format-security -Wp,-D_FORTIFY_SOURCE=2 -fstack-protector-
 
 
 def toolchain():
-    directory = Path(qemu.cache_dir(), "rhel9")
+    directory = Path(qemu.cache_dir(), "rhel9-gcc16")
     if not (directory / "complete").exists():
         if not shutil.which("micromamba"):
             raise Skip("micromamba, which fetches the compiler from conda-forge, is not installed")
@@ -48,7 +48,7 @@ def header_directories():
 
 
 def test(tap):
-    with tap.case("rhel: user space compiles with gcc 11 against glibc 2.34"):
+    with tap.case("rhel: user space compiles against glibc 2.34"):
         compiler = toolchain() / "x86_64-conda-linux-gnu-gcc"
         macros = output(compiler, "-dM", "-E", "-include", "features.h", "-x", "c", os.devnull)
         true("#define __GLIBC_MINOR__ 34\n" in macros, "the compiler has another C library")

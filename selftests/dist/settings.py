@@ -2,6 +2,7 @@
 """Tools, flags and directories.  These tests use the objects of the usual build."""
 import os
 import re
+import subprocess
 import tempfile
 from pathlib import Path
 
@@ -39,7 +40,7 @@ def variables(scratch):
     for compiled, archived, linked in (
             commands(scratch, **given),
             commands(scratch, *(f"{name}={value}" for name, value in given.items()))):
-        all_have(compiled, "own-cc", "-Os", "-Down", "-Dfound--cflags", "-std=gnu11")
+        all_have(compiled, "own-cc", "-Os", "-Down", "-Dfound--cflags", "-std=gnu23")
         all_have(archived, "own-ar")
         all_have(linked, "own-cc", "-Os", "-Lown", "-Dfound--libs")
         true("-O2" not in compiled[0], "the default flags stay")
@@ -50,6 +51,12 @@ def warnings(scratch):
     true(not any("-Werror" in line for line in commands(scratch)[0]), "a plain build has -Werror")
     all_have(commands(scratch, WERROR="1")[0], "-Werror")
     all_have(commands(scratch, "FLAVOUR=asan")[0], "-Werror")
+
+
+def old_compiler(scratch):
+    said = subprocess.run(["make", "-C", TOP / "userspace", f"B={scratch}", f"{scratch}/settings",
+                           "CC=cc -U__GNUC__ -D__GNUC__=15"], capture_output=True, text=True)
+    true(said.returncode and "is not GCC 16 or newer" in said.stderr, said.stderr)
 
 
 def rebuilds(scratch):
@@ -86,6 +93,7 @@ def test(tap):
     for title, check in (
             ("CC, AR, CFLAGS, CPPFLAGS, LDFLAGS and PKG_CONFIG are honoured", variables),
             ("warnings are errors only for developers", warnings),
+            ("a compiler before GCC 16 is refused", old_compiler),
             ("another flag or directory compiles again", rebuilds),
             ("units, scripts, links and manual pages follow the directories", directories)):
         with tap.case(f"settings: {title}"), tempfile.TemporaryDirectory() as scratch:

@@ -129,7 +129,7 @@ class World:
     def _configure(self):
         program = os.path.join(self.directory, "configuration")
         build = os.path.join(TOP, "build", "release")
-        subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-Wall", "-Werror",
+        subprocess.run(["cc", "-std=gnu23", "-D_GNU_SOURCE", "-Wall", "-Werror",
                         f"-I{TOP}/userspace/pure", f"-I{TOP}/userspace/lib",
                         f"-I{TOP}/include/uapi",
                         "-iquote", f"{TOP}/kmod/core", "-o", program,

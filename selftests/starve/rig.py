@@ -93,7 +93,7 @@ class Built:
                                   ("flood", "-static"), ("witness", "-pthread"),
                                   ("slow", "-shared", "-fPIC")):
             suffix = ".so" if "-shared" in options else ""
-            self._run("gcc", "-std=gnu11", "-O2", "-Wall", "-Wextra", "-Werror", "-D_GNU_SOURCE",
+            self._run("gcc", "-std=gnu23", "-O2", "-Wall", "-Wextra", "-Werror", "-D_GNU_SOURCE",
                       *options, f"{HERE}/{program}.c", "-o", f"{OUT}/{program}{suffix}")
 
     @staticmethod

@@ -23,7 +23,6 @@
 #include <poll.h>
 #include <pthread.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -66,7 +65,7 @@ struct block {
 	char fill[BLOCK - 9 * 8 - 2 * 4 - 2 * 64];
 };
 
-_Static_assert(sizeof(struct block) == BLOCK, "one block");
+static_assert(sizeof(struct block) == BLOCK, "one block");
 
 static int disk;
 static int run_block;

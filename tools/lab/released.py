@@ -13,6 +13,8 @@ LAST = list(VERSIONS)[-1]
 BENCH_BASELINE = "c6d6d4b"
 # Containers only test how releases work together, and this halves the time of the compiler.
 CONTAINER_FLAGS = "-Og -g0 -w"
+# The releases were written for compilers that clear all of a union by themselves.
+COMPILER = "gcc -fzero-init-padding-bits=all"
 
 
 def build(top: str, commit: str, for_containers: bool = False) -> str:
@@ -46,6 +48,7 @@ def _build(top: str, commit: str, for_containers: bool, tree: str) -> str:
             file.write(f"EXTRA_CFLAGS = {CONTAINER_FLAGS}\ninclude Makefile\n")
     subprocess.run(["make", "-s", f"-j{os.cpu_count()}", "-C", *goal,
                     f"DESTDIR={stage}", f"KERNEL={kernel.headers}"],
+                   env={**os.environ, "CC": COMPILER, "WERROR": "0"},
                    stdout=subprocess.DEVNULL, check=True)
     with open(done, "w", encoding="ascii"):
         pass

@@ -3,10 +3,10 @@
 
 # Link-time optimization is not tested.
 %global _lto_cflags %{nil}
-# The default compiler and Python of SLES 15 are too old.
+# The build needs GCC 16 as cc in PATH.  The default Python of SLES 15 is too old.
 %if 0%{?suse_version} == 1500
-%global tools CC=gcc-13 PYTHON=python3.11
-%global tool_packages gcc13 python311-docutils
+%global tools PYTHON=python3.11
+%global tool_packages gcc python311-docutils
 %else
 %global tool_packages gcc python3 python3-docutils
 %endif

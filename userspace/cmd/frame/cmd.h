@@ -13,7 +13,6 @@
 #define TOCSIN_CMD_H
 
 #include <getopt.h>
-#include <stdbool.h>
 #include <stdio.h>
 
 /* Exit codes of every command. */

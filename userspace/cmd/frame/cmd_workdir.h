@@ -6,8 +6,6 @@
 #ifndef TOCSIN_CMD_WORKDIR_H
 #define TOCSIN_CMD_WORKDIR_H
 
-#include <stdbool.h>
-
 /* Calls the next two as cmd_name needs, unless that command has files to open first. */
 void cmd_workdir_begin(void);
 

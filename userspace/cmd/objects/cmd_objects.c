@@ -2,7 +2,6 @@
 #include "cmd_objects.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>

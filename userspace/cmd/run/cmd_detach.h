@@ -4,7 +4,6 @@
 #define TOCSIN_CMD_DETACH_H
 
 #include <base/jsontext.h>
-#include <stdbool.h>
 
 /* Detaches the packages of all @nodes (names; taken over), then lets the nodes leave. */
 int cmd_detach(json_t *nodes, bool verbose);

@@ -6,7 +6,6 @@
 #ifndef TOCSIN_CMD_HALTED_H
 #define TOCSIN_CMD_HALTED_H
 
-#include <stdbool.h>
 #include <base/jsontext.h>
 
 /* @node has left (NULL: all have). If it was the last, any majority may form from now on. */

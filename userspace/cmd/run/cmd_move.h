@@ -6,7 +6,6 @@
 #ifndef TOCSIN_CMD_MOVE_H
 #define TOCSIN_CMD_MOVE_H
 
-#include <stdbool.h>
 #include <base/base_json.h>
 
 /**

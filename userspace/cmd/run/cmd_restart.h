@@ -3,8 +3,6 @@
 #ifndef TOCSIN_CMD_RESTART_H
 #define TOCSIN_CMD_RESTART_H
 
-#include <stdbool.h>
-
 /**
  * struct cmd_restart
  * @node: only what runs there; NULL: everywhere

@@ -3,8 +3,6 @@
 #ifndef TOCSIN_CMD_REVIVE_H
 #define TOCSIN_CMD_REVIVE_H
 
-#include <stdbool.h>
-
 #include <base/jsontext.h>
 
 /**

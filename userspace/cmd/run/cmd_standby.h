@@ -3,7 +3,6 @@
 #ifndef TOCSIN_CMD_STANDBY_H
 #define TOCSIN_CMD_STANDBY_H
 
-#include <stdbool.h>
 #include <base/base_json.h>
 
 /*

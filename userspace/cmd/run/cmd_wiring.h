@@ -3,7 +3,6 @@
 #ifndef TOCSIN_CMD_WIRING_H
 #define TOCSIN_CMD_WIRING_H
 
-#include <stdbool.h>
 #include <base/jsontext.h>
 
 /* Reads the argument of -w. Return: CMD_OK, or CMD_USAGE after a message. */

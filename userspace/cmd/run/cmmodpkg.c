@@ -5,7 +5,6 @@
 #include "cmd_view.h"
 #include "cmd_wait.h"
 
-#include <stdbool.h>
 #include <string.h>
 #include <strings.h>
 

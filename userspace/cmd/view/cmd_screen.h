@@ -7,8 +7,6 @@
 #ifndef TOCSIN_CMD_SCREEN_H
 #define TOCSIN_CMD_SCREEN_H
 
-#include <stdbool.h>
-
 /* Return: whether it is a terminal that can be drawn on. */
 bool screen_open(void);
 void screen_close(void);

@@ -13,7 +13,6 @@
 #define TOCSIN_CMD_VIEW_H
 
 #include <base/base_json.h>
-#include <stdbool.h>
 #include <stdio.h>
 
 /* -l: only this kind of thing. */

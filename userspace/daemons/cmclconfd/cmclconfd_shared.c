@@ -9,8 +9,8 @@
 
 static const char *path_of(const char *dir, const char *name)
 {
-	static __thread char paths[4][400];
-	static __thread unsigned int next;
+	static thread_local char paths[4][400];
+	static thread_local unsigned int next;
 	char *path = paths[next++ % 4];
 
 	base_str_print(path, sizeof(paths[0]), "%s/%s", dir, name);

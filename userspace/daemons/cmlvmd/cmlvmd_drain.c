@@ -19,7 +19,7 @@
 
 static int barrier(void *path, int out)
 {
-	static _Alignas(BLOCK_BYTES) char block[BLOCK_BYTES];
+	static alignas(BLOCK_BYTES) char block[BLOCK_BYTES];
 	int fd = open(path, O_RDONLY | O_DIRECT);
 
 	sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WRITE_AND_WAIT);

@@ -8,8 +8,6 @@
 #ifndef TOCSIN_ASSIST_CONFINE_H
 #define TOCSIN_ASSIST_CONFINE_H
 
-#include <stdbool.h>
-
 /* Confine this process, which has one thread and is in @cgroup. Return: 0 or -errno. */
 int assist_confine(const char *cgroup);
 

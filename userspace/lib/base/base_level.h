@@ -10,8 +10,6 @@
 #ifndef TOCSIN_BASE_LEVEL_H
 #define TOCSIN_BASE_LEVEL_H
 
-#include <stdbool.h>
-
 #define BASE_LEVEL_FILE		"/run/tocsin/log-levels"
 #define BASE_LEVEL_PROGRAMS	16
 

@@ -4,6 +4,7 @@
 
 #include <ctype.h>
 #include <stdarg.h>
+#include <stdckdint.h>
 #include <stdio.h>
 
 void base_hex_write(char *out, const void *in, size_t size)
@@ -86,8 +87,7 @@ int base_str_u64(const char *text, u64 min, u64 max, u64 *out)
 	for (; *text; text++) {
 		if (*text < '0' || *text > '9')
 			return -EINVAL;
-		if (__builtin_mul_overflow(value, 10, &value) ||
-		    __builtin_add_overflow(value, (u64)(*text - '0'), &value))
+		if (ckd_mul(&value, value, 10) || ckd_add(&value, value, *text - '0'))
 			over = true;
 	}
 	if (over || value < min || value > max)

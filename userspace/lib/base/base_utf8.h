@@ -3,7 +3,6 @@
 #ifndef TOCSIN_BASE_UTF8_H
 #define TOCSIN_BASE_UTF8_H
 
-#include <stdbool.h>
 #include <string.h>
 #include <unistr.h>
 

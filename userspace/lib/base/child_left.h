@@ -4,7 +4,6 @@
 #define CHILD_LEFT_H
 
 #include <sys/types.h>
-#include <stdbool.h>
 
 void child_left_add(pid_t pid, const char *what);
 

@@ -11,7 +11,6 @@
 #define TOCSIN_JSONTEXT_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 json_t *utf8_string(const char *bytes);
 json_t *utf8_stringn(const char *bytes, size_t length);

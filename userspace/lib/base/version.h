@@ -2,8 +2,6 @@
 #ifndef TOCSIN_VERSION_H
 #define TOCSIN_VERSION_H
 
-#include <stdbool.h>
-
 #include "release.h"
 
 /* The size of a buffer for a version. */

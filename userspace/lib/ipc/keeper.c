@@ -23,7 +23,7 @@ struct parcel {
 	char byte;
 	struct iovec data;
 	struct msghdr message;
-	_Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))];
+	alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))];
 };
 
 static void parcel_init(struct parcel *parcel)

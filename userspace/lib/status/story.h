@@ -8,7 +8,6 @@
 
 #include <base/base.h>
 #include <base/jsontext.h>
-#include <stdbool.h>
 #include <stdio.h>
 
 /**

@@ -49,7 +49,7 @@ static bool begins(const char *text, const char *with)
 /* In the check's process.  A reservation conflict is an answer, and a want of memory no fault. */
 static int block_read(const void *path, int fd)
 {
-	static _Alignas(BLOCK_BYTES) char block[BLOCK_BYTES];
+	static alignas(BLOCK_BYTES) char block[BLOCK_BYTES];
 	int device = open(path, O_RDONLY | O_DIRECT);
 	ssize_t length;
 

@@ -3,8 +3,6 @@
 #ifndef TOCSIN_CONF_AGENT_H
 #define TOCSIN_CONF_AGENT_H
 
-#include <stdbool.h>
-
 /* Tocsin's own agents, for the commands and keywords that exist only for them. */
 #define CONF_GUEST_AGENT	"ocf:tocsin:guest"
 #define CONF_POSTGRESQL_AGENT	"ocf:tocsin:postgresql"

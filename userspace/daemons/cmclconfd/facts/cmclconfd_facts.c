@@ -36,8 +36,8 @@ bool clconfd_cmcld_runs(const struct clconfd *daemon)
 /* Each ping needs the name, and decoding takes long with many packages. */
 static const char *cluster_name(const struct clconfd *daemon, const struct conf_binary_head *head)
 {
-	static _Thread_local char name[CONF_NAME_MAX + 1];
-	static _Thread_local u64 checksum;
+	static thread_local char name[CONF_NAME_MAX + 1];
+	static thread_local u64 checksum;
 	struct conf *conf;
 
 	if (*name && checksum == head->checksum)

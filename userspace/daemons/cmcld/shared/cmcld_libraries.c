@@ -2,7 +2,6 @@
 #include "cmcld_libraries.h"
 
 #include <link.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "cmcld_pages.h"

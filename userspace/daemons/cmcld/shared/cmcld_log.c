@@ -15,7 +15,7 @@
 
 static struct logring *ring;
 static char node_name[CONF_NAME_MAX + 1] = "-";
-static __thread u32 thread_id;
+static thread_local u32 thread_id;
 
 /* What the libraries have to say. */
 static void library_line(enum base_log_level level, const char *line)

@@ -2,7 +2,6 @@
 #include "cmcld_pages.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/mman.h>
 #include <unistd.h>

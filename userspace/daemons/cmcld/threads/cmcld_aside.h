@@ -7,7 +7,6 @@
 #define CMCLD_ASIDE_H
 
 #include <pthread.h>
-#include <stdbool.h>
 
 #include <base/base.h>
 

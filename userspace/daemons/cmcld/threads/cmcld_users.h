@@ -6,7 +6,6 @@
 #ifndef CMCLD_USERS_H
 #define CMCLD_USERS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #define CMCLD_USER_MAX	64	/* a name with its NUL */

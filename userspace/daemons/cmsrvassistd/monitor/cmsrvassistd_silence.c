@@ -68,7 +68,7 @@ static pid_t helper_fork(void)
 
 static pid_t reader_start(const char *name)
 {
-	static _Alignas(BLOCK_BYTES) char block[BLOCK_BYTES];
+	static alignas(BLOCK_BYTES) char block[BLOCK_BYTES];
 	pid_t pid = helper_fork();
 	char path[64];
 

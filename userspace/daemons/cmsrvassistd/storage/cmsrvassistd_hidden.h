@@ -3,8 +3,6 @@
 #ifndef CMSRVASSISTD_HIDDEN_H
 #define CMSRVASSISTD_HIDDEN_H
 
-#include <stdbool.h>
-
 /* In a job's process. Return: true, and says so, if @directory has files or a process is in it. */
 bool assistd_mount_hides(const char *directory, int fd);
 

@@ -182,7 +182,7 @@ static int say_device_missing(const struct assistd_volume *volume, int fd)
 
 static bool device_reads(const char *path)
 {
-	static _Alignas(4096) char block[4096];
+	static alignas(4096) char block[4096];
 	int fd = open(path, O_RDONLY | O_DIRECT | O_CLOEXEC);
 	bool good = (fd >= 0 && read(fd, block, sizeof(block)) >= 0) || errno == EINVAL;
 

@@ -3,8 +3,6 @@
 #ifndef TOCSIN_OCF_H
 #define TOCSIN_OCF_H
 
-#include <stdbool.h>
-
 #define OCF_ROOT	"/usr/lib/ocf"
 #define RESKEY	"OCF_RESKEY_"
 

@@ -3,8 +3,6 @@
 #ifndef CMSERVICE_CRM_H
 #define CMSERVICE_CRM_H
 
-#include <stdbool.h>
-
 /* Pacemaker's exit codes. */
 #define CRM_EX_ERROR		1
 #define CRM_EX_USAGE		64

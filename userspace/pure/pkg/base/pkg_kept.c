@@ -12,7 +12,7 @@ static const char magic[16] = "tocsin-kept 1\n";
  * Begins a block that has, in place of a record, digests of names and of the definitions that have
  * run (pkg_tried.h). It is no valid record, so releases up to 0.5 skip it.
  */
-static const char tried_magic[8] = "tried 1\n";
+static const char tried_magic[8] __attribute__((nonstring)) = "tried 1\n";
 
 /* In the head; releases up to 0.3 write zeros there. */
 #define STANDBY_AT	64
