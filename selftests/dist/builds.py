@@ -16,7 +16,7 @@ PROGRAMS = {*COMMANDS, *(path.parent.name for layer in ("daemons", "helpers")
 # What readelf prints of a program with each protection.
 HARDENING = {
     "position independent": r"\(FLAGS_1\).* PIE",
-    "immediate binding": r"\(FLAGS\).* BIND_NOW",
+    "immediate binding": r"\(FLAGS_1\).* NOW",
     "read-only relocations": r"GNU_RELRO",
     "no executable stack": r"GNU_STACK .* RW ",
     "stack protector": r"__stack_chk_fail",

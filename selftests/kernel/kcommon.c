@@ -12,7 +12,8 @@
 #include <time.h>
 #include <unistd.h>
 
-const u8 kctl_key[TOCSIN_KEY_SIZE] = "tocsin kernel tests, 32 bytes...";
+const u8 kctl_key[TOCSIN_KEY_SIZE] __attribute__((nonstring)) =
+	"tocsin kernel tests, 32 bytes...";
 
 void kctl_die(const char *format, ...)
 {

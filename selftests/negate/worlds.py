@@ -17,6 +17,7 @@ RANDOM = {
     "--replicas": SUITE["PACKAGE_SEEDS"],
     "--recovery": SUITE["PACKAGE_SEEDS"],
     "--guests --placement": SUITE["PACKAGE_SEEDS"],
+    "--recovery --placement": SUITE["PACKAGE_SEEDS"],
     "--placement": SUITE["PLACEMENT_SEEDS"],
 }
 

@@ -74,7 +74,7 @@ static void ends_at_the_last_address(void **state)
 
 /* makedumpfile's form without any compression. */
 struct compressed_header {
-	char signature[8];
+	char signature[8] __attribute__((nonstring));
 	u32 version;
 	char uts[6][65];
 	u64 time[2];
