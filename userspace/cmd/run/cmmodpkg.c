@@ -2,6 +2,7 @@
 /* cmmodpkg: package switching. */
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_packages.h"
 #include "cmd_view.h"
 #include "cmd_wait.h"
 
@@ -162,6 +163,17 @@ static int check_usage(const struct change *change, int packages)
 	return packages ? CMD_OK : cmd_usage_error("name at least one package");
 }
 
+/* A package does not wait for one that is still disabled, so that one is enabled first. */
+static int starts_sort(char **names, int count)
+{
+	json_auto_t *status = NULL;
+
+	if (cluster_call("status", NULL, &status))
+		return CMD_FAILED;
+	cmd_packages_sort(status, names, count, false);
+	return CMD_OK;
+}
+
 int cmmodpkg_main(int argc, char **argv)
 {
 	struct change change = { 0 };
@@ -204,6 +216,9 @@ int cmmodpkg_main(int argc, char **argv)
 		return cmd_usage_error("say -e or -d, or -m, or -R");
 	if (check_usage(&change, argc - optind))
 		return CMD_USAGE;
+	if (change.enable && !change.maintenance && argc - optind > 1 &&
+	    starts_sort(argv + optind, argc - optind))
+		return CMD_FAILED;
 	for (; optind < argc; optind++)
 		if (modify(argv[optind], &change))
 			code = CMD_FAILED;
