@@ -46,8 +46,11 @@ static bool any_is_busy(const json_t *package)
 	return !instances && is_busy(package);
 }
 
-/* It may still be failing from node to node. Return: a new reference; NULL after a message. */
-static json_t *package_at_rest(const char *name)
+/*
+ * It may still be failing from node to node; a @preview does not wait for that.
+ * Return: a new reference; NULL after a message.
+ */
+static json_t *package_at_rest(const char *name, bool preview)
 {
 	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_FOREVER);
 
@@ -58,7 +61,7 @@ static json_t *package_at_rest(const char *name)
 		if (cluster_call("status", NULL, &status))
 			return NULL;
 		package = view_find(status, "packages", name);
-		if (!any_is_busy(package))
+		if (preview || !any_is_busy(package))
 			return package ? json_incref(package) : json_object();
 		cmd_wait_more(&wait, "%s is %s", name, view_text(package, "status"));
 	}
@@ -96,7 +99,7 @@ static int start(const char *name, const char *node)
 	if (cluster_call_unless(always, NULL, "runpkg",
 				utf8_pack("{s:s,s:s*}", "package", name, "node", node), NULL))
 		return CMD_FAILED;
-	package = package_at_rest(name);
+	package = package_at_rest(name, false);
 	if (!package)
 		return CMD_FAILED;
 	run = node ? view_find(package, "instances", node) : package;
@@ -126,7 +129,7 @@ static int revive_failover(const json_t *package, const char *name)
 
 int cmd_revive(const char *name, bool preview)
 {
-	json_auto_t *package = package_at_rest(name);
+	json_auto_t *package = package_at_rest(name, preview);
 	const json_t *instance;
 	int code = CMD_OK;
 	size_t at;
