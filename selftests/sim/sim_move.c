@@ -118,6 +118,15 @@ bool sim_move_only_ages(struct sim_world *world, u32 node, const struct pkg *pkg
 	return ages;
 }
 
+/* The records of one round arrive one by one, so only the coordinator knows of all of them. */
+static bool is_called_off(const struct pkg *pkg, u16 package, u16 node)
+{
+	const struct pkg *leader = sim_pkg_library(pkg->view.coordinator - 1);
+
+	return package < leader->settings_count &&
+	       pkg_record_on(leader, &leader->settings[package], node)->state == PKG_HALTING;
+}
+
 /* A new run begins on @node, while the start of a package of its start_after goes on there. */
 static bool starts_too_early(const struct sim_world *world, u32 node, const struct pkg *pkg,
 			     u16 package, const struct pkg_status *now)
@@ -135,7 +144,8 @@ static bool starts_too_early(const struct sim_world *world, u32 node, const stru
 		pkg_status_on(pkg, first, now->node, &other);
 		if (other.state == PKG_STARTING && other.node == now->node &&
 		    other.migration.stage != PKG_MIGRATION_HANDOVER &&
-		    pkg->settings[first].local.phase == PKG_BUSY_STARTING)
+		    pkg->settings[first].local.phase == PKG_BUSY_STARTING &&
+		    !is_called_off(pkg, first, now->node))
 			return true;
 	}
 	return false;

@@ -31,6 +31,11 @@ static struct pkg *pkg_of(u32 node)
 	return memory[node];
 }
 
+const struct pkg *sim_pkg_library(u32 node)
+{
+	return pkg_of(node);
+}
+
 /* Every package may run on every node, each with another one first; see breaks(). */
 static void configure(const struct sim_world *world)
 {
