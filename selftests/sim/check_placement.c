@@ -76,7 +76,7 @@ static bool off_site(const struct conf *conf, u32 node, u32 package)
 static const char *start_breaks(const struct sim_world *world, u32 node, u32 package)
 {
 	each_dependency(d, &world->mix.conf->package[package]) {
-		bool here = nodes_of(world, d->package) >> node & 1;
+		bool here = world->check.owner[node][d->package].incarnation;
 
 		if (d->down && !holds(world, d, node))
 			return "packages that exclude each other never meet";
