@@ -144,6 +144,7 @@ void member_on_records(struct member *m, const struct member_message *message)
 {
 	const struct member_records *records = &message->records;
 	struct member_store *s = &m->store;
+	u64 held = s->held;
 
 	if (!source_ok(m, message) || !line_ok(m, records, message->from) ||
 	    records->after > s->held)
@@ -151,7 +152,9 @@ void member_on_records(struct member *m, const struct member_message *message)
 	if (records->through > s->held)
 		records_apply(m, records);
 	if (!member_installed(m)) {
-		m->join_next_ns = m->now_ns;
+		/* Several members may answer one JOIN, so only progress earns the next at once. */
+		if (s->held > held)
+			m->join_next_ns = m->now_ns;
 		return;
 	}
 	member_store_complete(m);
