@@ -6,6 +6,8 @@
  */
 #include <stdlib.h>
 
+#include <member/member_state.h>
+
 #include "sim_world.h"
 
 #define CHAIN	"one chain of views"
@@ -223,12 +225,21 @@ static bool is_living_half(const struct sim_world *world, const struct core_view
 	return !core_view_arbiter(former) && dead && votes == dead && votes + dead == former->count;
 }
 
+/* Nobody learns of a vote that reaches the disk after its node has promised a higher ballot. */
+static bool is_superseded(const struct sim_world *world, u16 id, const struct vote *vote)
+{
+	const struct sim_user *user = &world->node[id - 1].user;
+
+	return user->alive && member_ballot_compare(&user->member->promised, &vote->ballot) > 0;
+}
+
 /* One member of a view whose tie is broken by power, the other one being dead (rule 32). */
 static bool is_survivor(const struct sim_world *world, const struct core_view *former,
 			const struct vote *vote)
 {
 	for (u32 i = 0; core_view_by_power(former) && i < 2; i++)
 		if (vote->living & (1u << (former->member[i].id - 1)) &&
+		    !is_superseded(world, former->member[i].id, vote) &&
 		    sim_power_has_ended(world, &former->member[!i]))
 			return true;
 	return false;
