@@ -224,6 +224,9 @@ static void stage_converge(struct sim_world *world, const char *why)
 
 	if (!why && world->now_ns < world->power.stopped_ns)
 		why = "a soft device is still shutting a node down";
+	for (u32 node = 0; node < world->params.nodes && !why; node++)
+		if (world->node[node].user.leaving)
+			why = "a node that was asked to leave has not left";
 	if (why) {
 		if (sim_override_operate(world))
 			why = "the operator halts the cluster";
