@@ -46,7 +46,7 @@ CFLAGS_coverage := -O0 --coverage -fprofile-update=atomic -fprofile-abs-path -Wn
 # Optimizing a test's own code takes longer than it saves. Unoptimized, gcc does not know the
 # range of a number, and would warn of truncations that cannot happen.
 UNIT_CFLAGS_asan := -O0 -Wno-format-truncation
-LDFLAGS_release := -pie
+LDFLAGS_release := -pie -Wl,--build-id
 LDFLAGS_asan    := -fsanitize=address,undefined $(if $(shell command -v ld.gold),-fuse-ld=gold)
 LDFLAGS_tsan    := -fsanitize=thread
 LDFLAGS_coverage := --coverage -Wl,--wrap=_exit,--wrap=kill
