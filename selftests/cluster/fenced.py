@@ -53,6 +53,10 @@ class Fenced:
         yield self.rng.choice((f"cut {node} {rest}", f"cut {node} {rest}", f"drop {node} {rest}",
                                f"unplug {node}", f"power off {node}"))
         yield self.rng.choice(("wait 1.5", "wait 4", "wait 8", "wait 12", "settle"))
+        # In a tie that no device breaks, a node carries these out for its own packages.
+        for _ in range(self.rng.choice((0, 1, 3))):
+            command = self.rng.choice(("cmhaltpkg", "cmrunpkg", "cmrestartpkg"))
+            yield f"{self._node()}# {command} {self._package()}"
         yield from ["reconnect"] * self._chance(0.8)
 
     def _spoil_device(self):

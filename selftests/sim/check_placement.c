@@ -102,14 +102,26 @@ static bool has_failed_stop(const struct sim_world *world, u32 package)
 	return false;
 }
 
-static const char *halt_breaks(const struct sim_world *world, u32 node, u32 package)
+/* The nodes whose successors can be told. A halt that begins in a tie reaches no partner. */
+static u32 nodes_in_reach(struct sim_world *world, u32 node, u32 package)
 {
+	const struct core_view *view = sim_user_view(world, node);
+	struct pkg_status status;
+
+	pkg_status_on(sim_pkg_library(node), (u16)package, (u16)(node + 1), &status);
+	return view && core_view_by_power(view) && status.state == PKG_RUNNING ? 1U << node : ~0U;
+}
+
+static const char *halt_breaks(struct sim_world *world, u32 node, u32 package)
+{
+	u32 reach = nodes_in_reach(world, node, package);
+
 	for (u32 p = 0; p < world->params.packages; p++) {
 		each_dependency(d, &world->mix.conf->package[p]) {
 			if (d->package != package || d->down || has_failed_stop(world, p))
 				continue;
 			if (d->location == CONF_SAME_NODE ? nodes_of(world, p) >> node & 1 :
-			    nodes_of(world, p) && !sim_mix_is_multi(world, package))
+			    nodes_of(world, p) & reach && !sim_mix_is_multi(world, package))
 				return "successors halt first";
 		}
 	}

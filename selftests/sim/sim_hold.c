@@ -277,6 +277,7 @@ void sim_hold_tick(struct sim_world *world, u32 node)
 	if (!world->params.holds)
 		return;
 	timer.may_update = member_may_update(user->member);
+	hold_solo_allow(hold_of(world, node), member_power_blocked(user->member));
 	if (hold_deadline_ns(hold_of(world, node)) <= sim_node_clock(world, node))
 		give(world, node, &timer);
 	for (u32 thing = 0; thing < SIM_THINGS_MAX; thing++)

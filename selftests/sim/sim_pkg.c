@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <pkg/base/pkg_flags.h>
 #include <pkg/pkg_ready.h>
+#include <pkg/pkg_solo.h>
 
 #include "sim_world.h"
 
@@ -520,6 +521,7 @@ void sim_pkg_tick(struct sim_world *world, u32 node)
 
 	begin(world, node);
 	typo_correct(world, node);
+	pkg_solo_allow(pkg_of(node), member_power_blocked(user->member));
 	if (pkg_deadline_ns(pkg_of(node)) <= sim_node_clock(world, node))
 		sim_pkg_give(world, node, &timer);
 	for (u32 p = 0; p < world->params.packages && user->alive; p++) {

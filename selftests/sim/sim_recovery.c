@@ -155,8 +155,9 @@ bool sim_recovery_event(struct sim_world *world, u32 node, const struct pkg *pkg
 			struct pkg_event *event)
 {
 	struct sim_recovery *state = own(world, node);
-	bool may_ask = pkg_admin_room(pkg) && member_may_update(world->node[node].user.member) &&
-		       sim_user_view(world, node);
+	const struct member *member = world->node[node].user.member;
+	bool may_ask = pkg_admin_room(pkg) && sim_user_view(world, node) &&
+		       (member_may_update(member) || member_power_blocked(member));
 	bool happens = state->command;
 	struct pkg_status status;
 	struct sim_rng rng;

@@ -45,6 +45,22 @@ static void released_it_is_free(void **state)
 	assert_int_equal(get(1, false, "data", "y")->result, HOLD_DONE);
 }
 
+static void in_a_blocked_tie_it_is_kept_and_granted_again(void **state)
+{
+	get(2, false, "data", "package db");
+	hold_solo_allow(world.node[1], true);
+	assert_int_equal(get(2, true, "data", "")->result, HOLD_DONE);
+	assert_int_equal(get(1, false, "data", "me")->result, HOLD_E_HELD);
+	ask(2, false, "data", "package db");
+	assert_int_equal(world.said[1].type, HOLD_RESULT);
+	assert_int_equal(world.said[1].result, HOLD_DONE);
+	get(2, true, "data", "");
+	hold_solo_allow(world.node[1], false);
+	give(1, &(struct hold_event){ .type = HOLD_TIMER });
+	pass(10 * STEP_NS);
+	assert_int_equal(seen(1, "data").node, 0);
+}
+
 static void asked_again_it_stays(void **state)
 {
 	get(2, false, "data", "package db");
@@ -282,6 +298,7 @@ int main(void)
 		cmocka_unit_test_setup(one_has_it, begin),
 		cmocka_unit_test_setup(only_its_package_is_early, begin),
 		cmocka_unit_test_setup(released_it_is_free, begin),
+		cmocka_unit_test_setup(in_a_blocked_tie_it_is_kept_and_granted_again, begin),
 		cmocka_unit_test_setup(asked_again_it_stays, begin),
 		cmocka_unit_test_setup(dead_first_then_free, begin),
 		cmocka_unit_test_setup(unsaid_it_takes_the_whole_wait, begin),

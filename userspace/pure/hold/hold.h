@@ -206,6 +206,12 @@ bool hold_next(struct hold *hold, struct hold_action *action);
 /* Each second while the members wait for a quorum: a silent coordinator may still return. */
 void hold_no_quorum(struct hold *hold);
 
+/*
+ * Says whether a tie of two members is blocked, from the next event on. Meanwhile this node keeps
+ * what it releases, and grants that again by itself, so that its packages can restart.
+ */
+void hold_solo_allow(struct hold *hold, bool allow);
+
 /* When HOLD_TIMER is due; UINT64_MAX: never. May lie in the past: due now. */
 u64 hold_deadline_ns(const struct hold *hold);
 

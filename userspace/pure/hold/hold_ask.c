@@ -62,6 +62,9 @@ static void release_begin(struct hold *hold, struct hold_ask *ask)
 	} else if (!hold_is_here(hold, slot)) {
 		over(ask, HOLD_E_HELD);
 		ask->node = slot->record.node;
+	} else if (hold->solo) {
+		slot->mine = false;
+		over(ask, HOLD_DONE);
 	} else {
 		let_go(hold, slot);
 	}
@@ -92,6 +95,14 @@ void hold_ask_cancel(struct hold *hold, u64 id)
 			hold->ask[i].id = 0;
 }
 
+static void granted(const struct hold *hold, struct hold_ask *ask, struct hold_slot *slot)
+{
+	over(ask, HOLD_DONE);
+	ask->node = hold->self;
+	ask->former = slot->record.former;
+	slot->mine = true;
+}
+
 /* A committed record, or none any more, in @slot: who waited for that? */
 void hold_ask_committed(struct hold *hold, struct hold_slot *slot)
 {
@@ -104,12 +115,8 @@ void hold_ask_committed(struct hold *hold, struct hold_slot *slot)
 	for (u16 i = 0; here && i < HOLD_ASKS_MAX; i++) {
 		struct hold_ask *ask = &hold->ask[i];
 
-		if (ask->id != slot->record.ask || ask->release || ask->over)
-			continue;
-		over(ask, HOLD_DONE);
-		ask->node = hold->self;
-		ask->former = slot->record.former;
-		slot->mine = true;
+		if (ask->id == slot->record.ask && !ask->release && !ask->over)
+			granted(hold, ask, slot);
 	}
 }
 
@@ -171,6 +178,11 @@ void hold_no_quorum(struct hold *hold)
 		hold->ask[i].heard_ns = hold->now_ns;
 }
 
+void hold_solo_allow(struct hold *hold, bool allow)
+{
+	hold->solo = allow;
+}
+
 static void ask_send(struct hold *hold, struct hold_ask *ask)
 {
 	const struct hold_message message = {
@@ -204,11 +216,15 @@ static bool silence_settle(struct hold *hold, struct hold_ask *ask)
 
 static void ask_settle(struct hold *hold, struct hold_ask *ask)
 {
-	const struct hold_slot *slot = slot_of(hold, &ask->thing);
+	struct hold_slot *slot = slot_of(hold, &ask->thing);
 	bool leaving = slot && slot->letting;
 
 	if (ask->release && !leaving)
 		over(ask, HOLD_DONE);
+	/* No release of it was ever sent, so only the end of this node frees it. */
+	if (!ask->release && !leaving && hold->solo && slot && hold_is_here(hold, slot) &&
+	    hold_same_purpose(&slot->record.thing, &ask->thing))
+		granted(hold, ask, slot);
 	if (ask->over || silence_settle(hold, ask) || ask->release)
 		return;
 	/* One after the other: what is being released is asked for anew after that. */
@@ -237,7 +253,7 @@ static void slot_settle(struct hold *hold, struct hold_slot *slot)
 		.type = HOLD_MSG_FREE, .incarnation = hold->incarnation, .ask = slot->record.ask,
 	};
 
-	if (!slot->mine && !slot->letting && !wanted(hold, &slot->record.thing))
+	if (!slot->mine && !slot->letting && !hold->solo && !wanted(hold, &slot->record.thing))
 		let_go(hold, slot);
 	if (!slot->letting)
 		return;

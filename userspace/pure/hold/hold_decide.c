@@ -220,9 +220,8 @@ static bool same_package(const struct hold_thing *held, const struct hold_thing 
 {
 	static const char plain[] = HOLD_FOR_PACKAGE, mount[] = HOLD_FOR_MOUNT;
 
-	for (u16 i = 0; held->purpose[i] || wanted->purpose[i]; i++)
-		if (held->purpose[i] != wanted->purpose[i])
-			return false;
+	if (!hold_same_purpose(held, wanted))
+		return false;
 	return !memcmp(held->purpose, plain, sizeof(plain) - 1) ||
 	       !memcmp(held->purpose, mount, sizeof(mount) - 1);
 }

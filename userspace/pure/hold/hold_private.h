@@ -84,6 +84,7 @@ struct hold {
 	struct core_view view;		/* epoch 0: none yet */
 	u64 first_ns;			/* from then on what has no record is free */
 	bool missed;			/* but not before a node is off */
+	bool solo;			/* see hold_solo_allow() */
 	u64 safe_incarnation[CORE_NODE_ID_MAX + 1];
 	u64 fenced_incarnation[CORE_NODE_ID_MAX + 1];	/* see hold_await_fencing() */
 	u64 full_ns[CORE_NODE_ID_MAX + 1];	/* the end of the full wait for it */
@@ -100,6 +101,7 @@ struct hold {
 };
 
 bool hold_same(const struct hold_thing *a, const struct hold_thing *b);
+bool hold_same_purpose(const struct hold_thing *a, const struct hold_thing *b);
 bool hold_is_coordinator(const struct hold *hold);
 /* Held by this incarnation of this node, as committed. */
 bool hold_is_here(const struct hold *hold, const struct hold_slot *slot);

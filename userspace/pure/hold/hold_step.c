@@ -43,6 +43,14 @@ bool hold_same(const struct hold_thing *a, const struct hold_thing *b)
 	return a->kind == b->kind;
 }
 
+bool hold_same_purpose(const struct hold_thing *a, const struct hold_thing *b)
+{
+	for (u16 i = 0; a->purpose[i] || b->purpose[i]; i++)
+		if (a->purpose[i] != b->purpose[i])
+			return false;
+	return true;
+}
+
 bool hold_is_coordinator(const struct hold *hold)
 {
 	return hold->view.epoch && hold->view.coordinator == hold->self;

@@ -44,6 +44,24 @@ static void next_changed(struct pkg_slot *slot, struct pkg_action *action)
 	action->run = slot->record.run;
 }
 
+static enum pkg_reason why_here(const struct pkg *pkg, const struct pkg_slot *slot)
+{
+	const struct pkg_solo *solo = &pkg->settings[slot->index].local.solo;
+
+	return solo->active ? solo->why : slot->record.why;
+}
+
+static enum pkg_halt_reason halt_reason_here(const struct pkg *pkg, const struct pkg_slot *slot)
+{
+	const struct pkg_solo *solo = &pkg->settings[slot->index].local.solo;
+
+	if (!pkg_owned_here(pkg, slot) || solo->failed)
+		return PKG_HALT_FAILURE;
+	if (!solo->active)
+		return slot->record.halt_reason;
+	return solo->why == PKG_WHY_ADMIN ? PKG_HALT_USER : PKG_HALT_AUTOMATIC;
+}
+
 static void next_start(const struct pkg *pkg, struct pkg_slot *slot, struct pkg_action *action)
 {
 	slot->todo &= ~(u32)PKG_TODO_START;
@@ -53,7 +71,7 @@ static void next_start(const struct pkg *pkg, struct pkg_slot *slot, struct pkg_
 	action->attempt = pkg->settings[slot->index].local.resumed;
 	action->package = slot->index;
 	action->run = slot->record.run;
-	action->why = slot->record.why;
+	action->why = why_here(pkg, slot);
 }
 
 static void next_halt(const struct pkg *pkg, struct pkg_slot *slot, struct pkg_action *action)
@@ -64,9 +82,8 @@ static void next_halt(const struct pkg *pkg, struct pkg_slot *slot, struct pkg_a
 	action->omit = pkg_owned_here(pkg, slot) ? slot->record.omit : 0;
 	action->package = slot->index;
 	action->run = pkg->settings[slot->index].local.run;
-	action->why = slot->record.why;
-	action->halt_reason = pkg_owned_here(pkg, slot) ? slot->record.halt_reason :
-			      PKG_HALT_FAILURE;
+	action->why = why_here(pkg, slot);
+	action->halt_reason = halt_reason_here(pkg, slot);
 }
 
 /* The answer is what the last halt has seen. */

@@ -67,6 +67,7 @@ static void detach(struct pkg *work)
 		pkg_node_status_fill(work, &work->node[work->self]);
 	pkg_ready_assume(work);
 	memset(work->ask, 0, sizeof(work->ask));
+	work->solo = false;
 	work->reply_count = 0;
 	work->plan.valid = false;
 	work->told = work->view.state;

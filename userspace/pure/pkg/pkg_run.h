@@ -16,7 +16,7 @@ bool pkg_run_up(const struct pkg *pkg, u16 package);
 
 /**
  * pkg_run_observe - bring a status up to date by what this node sees, while nothing is committed
- * @status: from pkg_status_get(); it becomes up, restarting or failing
+ * @status: from pkg_status_get(); it becomes up, restarting or failing, or see pkg_solo_status()
  *
  * Return: false, with @status unchanged, unless it is a failover package that runs on this node.
  * The same if its writes can wait for another node, as with DRBD or replicas.

@@ -13,6 +13,7 @@
 #include <pkg/decide/pkg_drain.h>
 #include <pkg/decide/pkg_multi.h>
 #include <pkg/pkg_detach.h>
+#include <pkg/pkg_solo.h>
 #include <pkg/place/pkg_answers.h>
 
 void pkg_ask_over(struct pkg_ask *ask, enum pkg_result result)
@@ -140,7 +141,7 @@ static void attended_update(struct pkg *pkg)
 	pkg->attended = attended;
 }
 
-void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
+static struct pkg_ask *ask_new(struct pkg *pkg)
 {
 	struct pkg_ask *ask = pkg->ask;
 
@@ -150,15 +151,33 @@ void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
 	memset(ask, 0, sizeof(*ask));
 	ask->phase = PKG_ASK_SEND;
 	ask->send_ns = pkg->now_ns;
+	ask->request.slot = PKG_NOBODY;
+	ask->about = PKG_NOBODY;
+	ask->package = PKG_NOBODY;
+	return ask;
+}
+
+void pkg_ask_halt(struct pkg *pkg, u16 package)
+{
+	struct pkg_ask *ask = ask_new(pkg);
+
+	/* The shell counts its ids up from 1. A late reply must not fit a later request. */
+	ask->request.id = ~(pkg->now_ns + package);
+	ask->request.op = PKG_OP_HALT;
+	ask->package = ask->about = package;
+	ask->silent = true;
+}
+
+void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
+{
+	struct pkg_ask *ask = ask_new(pkg);
+
 	ask->request.id = event->admin.id;
 	ask->request.op = event->admin.op;
 	ask->request.node = event->admin.node;
 	ask->request.force = event->admin.force;
 	ask->request.manual = event->admin.manual;
 	ask->shutdown = event->admin.shutdown;
-	ask->request.slot = PKG_NOBODY;
-	ask->about = PKG_NOBODY;
-	ask->package = PKG_NOBODY;
 	if (ask->request.op == PKG_OP_LEAVE && event->admin.refusable) {
 		leave_unless_active(pkg, ask);
 	} else if (ask->request.op == PKG_OP_LEAVE) {
@@ -256,7 +275,7 @@ void pkg_ask_view(struct pkg *pkg)
 	for (u16 i = 0; i < PKG_ADMIN_MAX; i++) {
 		struct pkg_ask *ask = &pkg->ask[i];
 
-		if (ask->request.op == PKG_OP_LEAVE)
+		if (ask->request.op == PKG_OP_LEAVE || ask->solo)
 			continue;
 		if (ask->phase == PKG_ASK_ACCEPTED && !reached(pkg, ask))
 			ask->phase = PKG_ASK_SEND;
@@ -430,6 +449,9 @@ static void settle(struct pkg *pkg, struct pkg_ask *ask)
 			pkg_wake(pkg, pkg->now_ns + PKG_RETRY_NS);
 		return;
 	}
+	if ((ask->solo || ask->phase == PKG_ASK_SEND || !reached(pkg, ask)) &&
+	    pkg_solo_ask(pkg, ask))
+		return;
 	left_settle(pkg, ask);
 	if (ask->phase == PKG_ASK_SEND && pkg->now_ns >= ask->send_ns)
 		send_now(pkg, ask);

@@ -41,6 +41,7 @@ struct pkg_ask {
 	bool send;
 	bool left;		/* it is about a slot of pkg_slot_is_left() for now */
 	bool silent;		/* nobody waits for the result */
+	bool solo;		/* see pkg_solo.h */
 	bool shutdown;		/* LEAVE: as in struct pkg_event */
 	enum pkg_result result;
 	enum pkg_reason why;
@@ -54,6 +55,8 @@ struct pkg_ask {
 };
 
 void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event);
+/* Asks for the halt of @package, as cmhaltpkg does, although no command waits for it. */
+void pkg_ask_halt(struct pkg *pkg, u16 package);
 void pkg_ask_cancel(struct pkg *pkg, u64 id);
 void pkg_ask_reply(struct pkg *pkg, const struct pkg_reply *reply);
 void pkg_ask_view(struct pkg *pkg);

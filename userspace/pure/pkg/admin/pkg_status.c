@@ -12,6 +12,7 @@
 #include <pkg/pkg_detach.h>
 #include <pkg/pkg_outlook.h>
 #include <pkg/pkg_run.h>
+#include <pkg/pkg_solo.h>
 #include <pkg/place/pkg_answers.h>
 #include <pkg/place/pkg_depend.h>
 #include <pkg/place/pkg_place.h>
@@ -265,6 +266,8 @@ bool pkg_run_observe(const struct pkg *pkg, u16 package, struct pkg_status *stat
 
 	if (settings->multi || settings->replicas || *settings->data.scope)
 		return false;
+	if (pkg_solo_status(pkg, package, status))
+		return true;
 	if (status->state != PKG_RUNNING || status->node != pkg->self ||
 	    status->run != local->run || local->phase != PKG_UP || !pkg->assist_ready ||
 	    (!local->failure && is_in_doubt(local)))

@@ -57,6 +57,22 @@ struct pkg_rules {
 };
 
 /**
+ * struct pkg_solo - what this node has done with its own package in a blocked tie; see pkg_solo.h
+ * @active: the package is halting, down or starting, for @why and @fact
+ * @halts: its halt is due or under way
+ * @held: a command has halted it; @untold: the coordinator has yet to be asked for that
+ * @failed: it has failed since its last start began, and is not tried before @retry_ns
+ */
+struct pkg_solo {
+	bool active, halts, held, untold, failed;
+	u8 retries;
+	enum pkg_state shown;		/* with the last PKG_CHANGED */
+	enum pkg_reason why;
+	struct pkg_fact fact;
+	u64 retry_ns;
+};
+
+/**
  * struct pkg_local - the node half of one package
  * @run: run that @phase, @failure and the outcomes speak of
  * @told_ns: when the report now due was last sent; 0: not yet
@@ -126,6 +142,7 @@ struct pkg_local {
 	struct pkg_loss loss;
 	struct pkg_standby standby;
 	struct pkg_readiness readiness;
+	struct pkg_solo solo;
 	struct pkg_sending sending;
 	struct pkg_reception reception;
 	u16 resumed;			/* the attempt whose guest the start has resumed */

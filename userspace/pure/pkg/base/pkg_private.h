@@ -119,6 +119,7 @@ struct pkg {
 	bool leaving;
 	bool machine_stops, has_given_up;	/* see pkg_shutdown.h */
 	bool withdraws;
+	bool solo;			/* pkg_solo_allow() */
 	bool voteless[CORE_NODE_ID_MAX + 1], hung[CORE_NODE_ID_MAX + 1]; /* pkg_withdraw_expect() */
 	struct pkg_evacuation evacuation;
 	struct pkg_spare_trial trial;

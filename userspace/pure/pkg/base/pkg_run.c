@@ -45,6 +45,7 @@ void pkg_run_begin(struct pkg_settings *settings, u32 run, enum pkg_phase phase)
 	local->standby = before.standby;
 	local->readiness = before.readiness;
 	local->reception = before.reception;
+	local->solo = before.solo;
 	local->left = before.left;
 	local->on_remains = before.on_remains;
 	local->outdated = before.left && before.outdated;

@@ -14,6 +14,7 @@
 #include <pkg/decide/pkg_recall.h>
 #include <pkg/pkg_detach.h>
 #include <pkg/pkg_ready.h>
+#include <pkg/pkg_solo.h>
 #include <pkg/pkg_withdraw.h>
 #include <pkg/pkg_yield.h>
 #include <pkg/place/pkg_depend.h>
@@ -88,12 +89,27 @@ static bool reset_settle(struct pkg *pkg, struct pkg_slot *slot, struct pkg_loca
 	return local->reset;
 }
 
-static void halt_begin(struct pkg *pkg, struct pkg_slot *slot, u32 run)
+void pkg_node_halt_begin(struct pkg *pkg, struct pkg_slot *slot, u32 run)
 {
 	pkg_run_begin(&pkg->settings[slot->index], run, PKG_BUSY_HALTING);
 	pkg->settings[slot->index].local.repeats = slot->record.repeats;
 	slot->todo &= ~(u32)PKG_TODO_START;
 	slot->todo |= PKG_TODO_HALT;
+}
+
+void pkg_node_start_begin(struct pkg *pkg, struct pkg_slot *slot, u32 run)
+{
+	struct pkg_settings *settings = &pkg->settings[slot->index];
+	struct pkg_local *local = &settings->local;
+
+	pkg_run_begin(settings, run, PKG_BUSY_STARTING);
+	local->resumed = pkg_receive_start(&local->reception);
+	if (settings->primary)
+		pkg->settings[settings->primary - 1].local.demoted = true;
+	local->on_remains = local->left;
+	local->left = PKG_LEFT_MAYBE;
+	local->deferred = local->unmet;
+	slot->todo |= PKG_TODO_START;
 }
 
 static void start_refuse(struct pkg_settings *settings, u32 run)
@@ -130,7 +146,7 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 		    (unable || (local->run == run && local->halt_over)))
 			start_refuse(settings, run);
 		else if (pkg->assist_ready)
-			halt_begin(pkg, slot, run);
+			pkg_node_halt_begin(pkg, slot, run);
 		return;
 	}
 	if (unable) {
@@ -140,14 +156,7 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 	if (!pkg->assist_ready || lacking || pkg_receive_delays_start(&local->reception) ||
 	    pkg_queue_delays_start(pkg, slot))
 		return;
-	pkg_run_begin(settings, run, PKG_BUSY_STARTING);
-	local->resumed = pkg_receive_start(&local->reception);
-	if (settings->primary)
-		pkg->settings[settings->primary - 1].local.demoted = true;
-	local->on_remains = local->left;
-	local->left = PKG_LEFT_MAYBE;
-	local->deferred = local->unmet;
-	slot->todo |= PKG_TODO_START;
+	pkg_node_start_begin(pkg, slot, run);
 }
 
 /* Packages that need this one halt first, for successor_halt_timeout at most. */
@@ -182,7 +191,7 @@ static void halt_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *
 		local->repeats = slot->record.repeats;
 		local->halt_over = true;
 	} else if (!pkg_queue_delays_halt(pkg, slot)) {
-		halt_begin(pkg, slot, slot->record.run);
+		pkg_node_halt_begin(pkg, slot, slot->record.run);
 	}
 }
 
@@ -234,7 +243,7 @@ void pkg_node_halt_unasked(struct pkg *pkg, struct pkg_slot *slot, struct pkg_lo
 	if (settings->multi && !slot->record.instance && pkg_place_listed(settings, pkg->self))
 		return;
 	if (local->left)
-		halt_begin(pkg, slot, local->run);
+		pkg_node_halt_begin(pkg, slot, local->run);
 	else if (local->run)
 		pkg_run_begin(settings, 0, PKG_IDLE);
 }
@@ -251,7 +260,7 @@ static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct
 	enum pkg_report_kind busy = pkg_stall_open(&slot->record) ? PKG_REPORT_RESTARTS :
 				    PKG_REPORT_NONE;
 
-	if (local->run != slot->record.run)
+	if (local->run != slot->record.run || local->solo.active)
 		return PKG_REPORT_NONE;
 	if (local->reset || pkg_stalled(&slot->record, local))
 		return PKG_REPORT_FAILED;
@@ -360,6 +369,7 @@ static void settle_slot(struct pkg *pkg, u16 n)
 	if (!slot->known || !settings || pkg_slot_here(pkg, settings) != n)
 		return;
 	pkg_receive_settle(pkg, n);
+	pkg_solo_review(pkg, n);
 	if (!pkg_owned_here(pkg, slot)) {
 		if (!slot->record.detached || slot->record.owner != pkg->self)
 			pkg_node_halt_unasked(pkg, slot, &settings->local);
@@ -379,8 +389,8 @@ static void settle_slot(struct pkg *pkg, u16 n)
 	pkg_stall_settle(pkg, slot);
 	if (pkg_stalled(&slot->record, &settings->local) && pkg_reset_granted(&slot->record))
 		toc(pkg, slot->index, slot->record.why);
-	if (reset_settle(pkg, slot, &settings->local))
-		;	/* it is asked for below */
+	if (reset_settle(pkg, slot, &settings->local) || pkg_solo_settle(pkg, slot))
+		;	/* a reset is asked for below */
 	else if (slot->record.state == PKG_STARTING)
 		start_here(pkg, slot, &settings->local);
 	else if (slot->record.state == PKG_RUNNING)

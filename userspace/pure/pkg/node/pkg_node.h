@@ -6,6 +6,8 @@
 #include <pkg/base/pkg_private.h>
 
 void pkg_node_settle(struct pkg *pkg);
+void pkg_node_start_begin(struct pkg *pkg, struct pkg_slot *slot, u32 run);
+void pkg_node_halt_begin(struct pkg *pkg, struct pkg_slot *slot, u32 run);
 void pkg_node_halt_unasked(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local);
 void pkg_node_report(const struct pkg *pkg, u16 slot, struct pkg_report *report);
 void pkg_node_start_done(struct pkg *pkg, const struct pkg_event *event);

@@ -48,7 +48,7 @@ static bool awaits_start(const struct pkg *pkg, const struct pkg_slot *slot)
 	return false;
 }
 
-static u64 pause_after(u8 pauses)
+u64 pkg_retry_pause_after(u8 pauses)
 {
 	u64 pause_ns = PKG_RETRY_FIRST_NS;
 
@@ -66,7 +66,7 @@ u64 pkg_retry_pause_ns(const struct pkg *pkg, u16 n)
 	if (!pkg_recovery_is_automatic(pkg, n) || pkg->cluster.state != PKG_CLUSTER_OPEN ||
 	    !(awaits_halt || awaits_start(pkg, slot)))
 		return 0;
-	return pause_after(slot->record.retries);
+	return pkg_retry_pause_after(slot->record.retries);
 }
 
 void pkg_retry_refused(const struct pkg *pkg, struct pkg_slot *slot, u16 node)
@@ -84,17 +84,17 @@ bool pkg_retry_may_displace(struct pkg *pkg, u16 n)
 
 	if (slot->refusals < 2)
 		return true;
-	due_ns = slot->avoid_until_ns + pause_after(slot->refusals - 2);
+	due_ns = slot->avoid_until_ns + pkg_retry_pause_after(slot->refusals - 2);
 	if (pkg->now_ns < due_ns)
 		pkg_wake(pkg, due_ns);
 	return pkg->now_ns >= due_ns;
 }
 
 /* A step of storage gives this outcome only if the data need a repair, as after fsck. */
-static bool protects_data(const struct pkg_report *report)
+bool pkg_retry_protects_data(enum pkg_outcome outcome, const struct pkg_fact *fact)
 {
-	return report->outcome == PKG_NO_RESTART && !report->fact.service &&
-	       conf_storage_find(kind, kind->step == report->fact.step);
+	return outcome == PKG_NO_RESTART && !fact->service &&
+	       conf_storage_find(kind, kind->step == fact->step);
 }
 
 bool pkg_retry_elsewhere(struct pkg *pkg, u16 n, struct pkg_record *next)
@@ -105,7 +105,7 @@ bool pkg_retry_elsewhere(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (!(pkg_recovery_is_automatic(pkg, n) || next->evacuated) ||
 	    report->outcome == PKG_UNABLE)
 		return false;
-	if (protects_data(report)) {
+	if (pkg_retry_protects_data(report->outcome, &report->fact)) {
 		next->owed = false;
 		return false;
 	}

@@ -17,6 +17,10 @@ void pkg_retry_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct p
 bool pkg_retry_lasted(struct pkg *pkg, u16 slot, u64 span_ns);
 /* Has @slot been running for so long that its earlier failures no longer count? */
 bool pkg_retry_is_steady(const struct pkg *pkg, u16 slot);
+/* The pause that follows so many earlier ones. */
+u64 pkg_retry_pause_after(u8 pauses);
+/* Has a start failed in such a way that another try could harm the data? */
+bool pkg_retry_protects_data(enum pkg_outcome outcome, const struct pkg_fact *fact);
 /* The pause after which @slot gets another attempt; 0: it gets none. */
 u64 pkg_retry_pause_ns(const struct pkg *pkg, u16 slot);
 /* Tells what pkg_retry_decide() is going to do. */

@@ -3,6 +3,7 @@
 
 #include <base/base_space.h>
 #include <net/net.h>
+#include <pkg/pkg_solo.h>
 
 #define OPEN_PORT	"Open that port between the nodes, or wait until one of them has withdrawn"
 #define REPAIR_DISK	"Repair that file system"
@@ -104,6 +105,33 @@ static bool needs_commit(enum cmcld_op op)
 	       cmcld_request_package_op(op) != PKG_OP_LEAVE;
 }
 
+static bool holds_already(const struct cmcld_snapshot *snapshot, const struct hold_thing *thing)
+{
+	for (u16 i = 0; i < snapshot->hold_count; i++) {
+		const struct hold_status *hold = &snapshot->hold[i];
+
+		if (hold->node == snapshot->self && hold->thing.kind == thing->kind &&
+		    !strcmp(hold->thing.id, thing->id))
+			return !strcmp(hold->thing.purpose, thing->purpose);
+	}
+	return false;
+}
+
+/* In a blocked tie this node still halts and starts its own packages. */
+static bool is_done_alone(const struct cmcld_snapshot *snapshot,
+			  const struct cmcld_request *request)
+{
+	const struct conf *conf = snapshot->conf;
+	const struct conf_package *package = conf_package_by_name(conf, request->package);
+
+	if (request->op == CMCLD_OP_HOLD)
+		return snapshot->solo && holds_already(snapshot, &request->thing);
+	return package && (!request->node || request->node == snapshot->self) &&
+	       pkg_solo_covers(snapshot->solo_ops[package - conf->package],
+			       cmcld_request_package_op(request->op), &request->manual,
+			       request->moves.count);
+}
+
 const char *cmcld_stall_blocks(const struct cmcld_snapshot *snapshot,
 			       const struct cmcld_request *request, u16 peer,
 			       char text[CMCLD_STALL_TEXT])
@@ -115,7 +143,7 @@ const char *cmcld_stall_blocks(const struct cmcld_snapshot *snapshot,
 	/* A forced leave does not wait for the end of a tie (cmcld_outage.c). */
 	if (request->op == CMCLD_OP_LEAVE && request->force && tie_print(snapshot, text))
 		return NULL;
-	if ((snapshot->stalled && needs_commit(request->op)) ||
+	if ((snapshot->stalled && needs_commit(request->op) && !is_done_alone(snapshot, request)) ||
 	    (snapshot->votes_lack && needs_votes(snapshot, request->op)))
 		return stall_print(snapshot, text);
 	return NULL;
@@ -201,7 +229,8 @@ json_t *cmcld_stall_of_package(const struct cmcld_snapshot *snapshot, int index,
 {
 	char text[CMCLD_STALL_TEXT];
 
-	if (snapshot->observed[index] && snapshot->package[index].status == PKG_STATUS_FAILING)
+	if (snapshot->observed[index] && !snapshot->solo_ops[index] &&
+	    snapshot->package[index].status == PKG_STATUS_FAILING)
 		failure_tell(snapshot, json);
 	if (snapshot->observed[index] || (!snapshot->stalled && !snapshot->overdue))
 		return json;

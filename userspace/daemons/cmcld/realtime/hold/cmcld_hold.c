@@ -192,6 +192,12 @@ static void on_timer(void *arg, u64 now_ns)
 	give(arg, &event);
 }
 
+void cmcld_hold_solo_allow(struct cmcld *cmcld, bool allow)
+{
+	hold_solo_allow(cmcld->holds->hold, allow);
+	on_timer(cmcld, 0);
+}
+
 void cmcld_hold_committed(struct cmcld *cmcld, const struct member_record *record)
 {
 	struct hold_event event = { .type = HOLD_COMMITTED };

@@ -31,6 +31,8 @@ void cmcld_hold_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snaps
 
 /* cmcld->conf is another one. */
 void cmcld_hold_configure(struct cmcld *cmcld);
+/* As hold_solo_allow(); from the loop. */
+void cmcld_hold_solo_allow(struct cmcld *cmcld, bool allow);
 /* As hold_no_quorum(). */
 void cmcld_hold_no_quorum(struct cmcld *cmcld);
 

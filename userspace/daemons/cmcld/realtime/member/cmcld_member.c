@@ -290,6 +290,7 @@ static void step(struct cmcld *cmcld, const struct member_event *event)
 		carry_out(cmcld, &driver->actions.action[i]);
 	if (member_phase(driver->member) != before)
 		cmcld_publish_mark(cmcld);
+	cmcld_outage_tie_follow(cmcld);
 }
 
 /*

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include <pkg/pkg_solo.h>
 #include <pkg/pkg_withdraw.h>
 
 #include "cmcld_admin.h"
@@ -23,11 +24,12 @@
  * @since_ns: 0: there is none
  * @lost: as it is shown; bit b of [a]: the node at index a has no session with the one at b
  * @halts: what the package library was told of @withdraws
+ * @solo: the libraries were told that a tie is blocked
  * @leaves: a forced leave is under way; @departs: it withdraws, because a tie is blocked
  */
 struct cmcld_outage {
 	int timer;
-	bool withdraws, halts, leaves, departs;
+	bool withdraws, halts, solo, leaves, departs;
 	u64 since_ns;
 	u64 lost[CONF_NODES_MAX];
 };
@@ -111,6 +113,19 @@ static void packages_tell(struct cmcld *cmcld)
 	cmcld_publish_mark(cmcld);
 }
 
+static void solo_tell(struct cmcld *cmcld)
+{
+	bool blocked = member_power_blocked(cmcld_member_library(cmcld));
+
+	if (cmcld->outage->solo == blocked)
+		return;
+	cmcld->outage->solo = blocked;
+	cmcld_hold_solo_allow(cmcld, blocked);
+	pkg_solo_allow(cmcld_pkg_library(cmcld), blocked);
+	cmcld_pkg_event(cmcld, &(struct pkg_event){ .type = PKG_TIMER });
+	cmcld_publish_mark(cmcld);
+}
+
 static bool holds_any(const struct cmcld *cmcld)
 {
 	for (u16 n = 0; n < HOLD_SLOTS; n++)
@@ -163,6 +178,7 @@ static void on_timer(void *arg, u64 now_ns)
 
 	leave_follow(cmcld, now_ns);
 	packages_tell(cmcld);
+	solo_tell(cmcld);
 	if (member_outage(cmcld_member_library(cmcld))) {
 		cmcld_loop_timer_set(cmcld->loop, cmcld->outage->timer, now_ns + LOOK_NS);
 		cmcld_member_event(cmcld, &(struct member_event){ .type = MEMBER_EVENT_LOAD,
@@ -188,6 +204,12 @@ void cmcld_outage_withdraw(struct cmcld *cmcld, bool withdraw)
 {
 	cmcld->outage->withdraws = withdraw;
 	cmcld_loop_timer_set(cmcld->loop, cmcld->outage->timer, base_clock_ns());
+}
+
+void cmcld_outage_tie_follow(struct cmcld *cmcld)
+{
+	if (cmcld->outage->solo != member_power_blocked(cmcld_member_library(cmcld)))
+		cmcld_loop_timer_set(cmcld->loop, cmcld->outage->timer, base_clock_ns());
 }
 
 void cmcld_outage_leave(struct cmcld *cmcld)
@@ -233,6 +255,7 @@ void cmcld_outage_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *sna
 	u64 lost = snapshot->view.epoch ? lost_by(cmcld, snapshot->view.coordinator) : 0;
 
 	snapshot->stalled = cmcld->outage->withdraws;
+	snapshot->solo = cmcld->outage->solo;
 	for (u16 i = 0; i < cluster->node_count; i++) {
 		snapshot->node[i].no_session = cmcld->outage->lost[i];
 		if (lost >> i & 1 && core_view_find(&snapshot->view, cluster->node[i].id) >= 0)

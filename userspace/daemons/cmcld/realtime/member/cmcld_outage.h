@@ -19,6 +19,8 @@ void cmcld_outage_destroy(struct cmcld *cmcld);
 void cmcld_outage_begin(struct cmcld *cmcld);
 void cmcld_outage_withdraw(struct cmcld *cmcld, bool withdraw);
 
+/* After each step of the membership: in a blocked tie this node looks after its own packages. */
+void cmcld_outage_tie_follow(struct cmcld *cmcld);
 /* A forced leave has begun. It does not wait for the end of a tie (rule 32). */
 void cmcld_outage_leave(struct cmcld *cmcld);
 /* Does this node halt its packages in order to leave such a tie? */

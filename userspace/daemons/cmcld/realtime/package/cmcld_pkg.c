@@ -8,6 +8,7 @@
 #include <conf/conf_step.h>
 #include <pkg/pkg_layout.h>
 #include <pkg/pkg_shutdown.h>
+#include <pkg/pkg_solo.h>
 
 #include "cmcld_active.h"
 #include "cmcld_admin.h"
@@ -195,6 +196,7 @@ static void do_changed(struct cmcld *cmcld, const struct pkg_action *action)
 	if (pkg_status_on(cmcld->packages->pkg, package, action->instance, &now) ||
 	    now.status == PKG_STATUS_UNKNOWN)
 		return;
+	pkg_solo_status(cmcld->packages->pkg, package, &now);
 	cmcld_output_changed(package_name(cmcld, package), &now);
 	enabled = !before->node && (before->enabled ||
 				    cmcld_placed_enabled(before->disabled, before->retries, &now));

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A node halts and starts its own packages in a blocked tie (membership.rst, rule 32).
+ *
+ * Nothing is committed then, so the record goes on saying "running", with the same run. That is
+ * safe: only the owner's report or its end releases such a record, and the owner reports nothing
+ * meanwhile. When the tie ends, the coordinator gets a command's halt as a request, and a failure
+ * as a report.
+ */
+#ifndef TOCSIN_PKG_SOLO_H
+#define TOCSIN_PKG_SOLO_H
+
+#include "pkg.h"
+
+/* Says whether the tie is blocked, from the next event on. Safety does not depend on the moment. */
+void pkg_solo_allow(struct pkg *pkg, bool allow);
+
+/*
+ * Corrects the @status of a record by what this node has done; PKG_CHANGED tells of each step.
+ * Return: true while the package is halting, down or starting.
+ */
+bool pkg_solo_status(const struct pkg *pkg, u16 package, struct pkg_status *status);
+
+/* The requests that this node carries out alone for @package now: a bit for each enum pkg_op. */
+u32 pkg_solo_ops(const struct pkg *pkg, u16 package);
+
+/* Is a request with these arguments one of @ops? @moves: it names several packages. */
+static inline bool pkg_solo_covers(u32 ops, enum pkg_op op, const struct pkg_manual *manual,
+				   bool moves)
+{
+	return ops >> op & 1 && manual->restart == (op == PKG_OP_MOVE) && !moves &&
+	       !manual->maintenance && !manual->abandon && !manual->omit && !manual->discard &&
+	       !manual->recover;
+}
+
+/* ---- only for the package manager itself ---- */
+
+struct pkg_ask;
+struct pkg_slot;
+
+/* Return: true while the package is not as its record says, and is halted or started here. */
+bool pkg_solo_settle(struct pkg *pkg, struct pkg_slot *slot);
+/* Ends that when the record has changed. After the tie it asks for the halts of commands. */
+void pkg_solo_review(struct pkg *pkg, u16 slot);
+/* Return: true if this node carries out @ask alone. */
+bool pkg_solo_ask(struct pkg *pkg, struct pkg_ask *ask);
+
+#endif
