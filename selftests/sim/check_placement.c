@@ -102,20 +102,8 @@ static bool has_failed_stop(const struct sim_world *world, u32 package)
 	return false;
 }
 
-/* The nodes whose successors can be told. A halt that begins in a tie reaches no partner. */
-static u32 nodes_in_reach(struct sim_world *world, u32 node, u32 package)
+static const char *halt_breaks(const struct sim_world *world, u32 node, u32 package, u32 reach)
 {
-	const struct core_view *view = sim_user_view(world, node);
-	struct pkg_status status;
-
-	pkg_status_on(sim_pkg_library(node), (u16)package, (u16)(node + 1), &status);
-	return view && core_view_by_power(view) && status.state == PKG_RUNNING ? 1U << node : ~0U;
-}
-
-static const char *halt_breaks(struct sim_world *world, u32 node, u32 package)
-{
-	u32 reach = nodes_in_reach(world, node, package);
-
 	for (u32 p = 0; p < world->params.packages; p++) {
 		each_dependency(d, &world->mix.conf->package[p]) {
 			if (d->package != package || d->down || has_failed_stop(world, p))
@@ -128,10 +116,11 @@ static const char *halt_breaks(struct sim_world *world, u32 node, u32 package)
 	return NULL;
 }
 
-void check_placement_script(struct sim_world *world, u32 node, u32 package, bool start)
+void check_placement_script(struct sim_world *world, u32 node, u32 package, bool start,
+			    u32 reach)
 {
 	const char *broken = start ? start_breaks(world, node, package) :
-			     halt_breaks(world, node, package);
+			     halt_breaks(world, node, package, reach);
 
 	if (broken)
 		check_fail(world, broken, "package %u %s on n%u", package,

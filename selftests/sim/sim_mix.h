@@ -80,7 +80,8 @@ void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 
 /* check_placement.c */
 bool check_placement_outranks(const struct conf *conf, u32 package, u32 other);
-void check_placement_script(struct sim_world *world, u32 node, u32 package, bool start);
+void check_placement_script(struct sim_world *world, u32 node, u32 package, bool start,
+			    u32 reach);
 /* Why the packages on the nodes in @mask are not as they should be at rest, or NULL. */
 const char *check_placement_rest(struct sim_world *world, u32 mask, char *text, size_t size);
 

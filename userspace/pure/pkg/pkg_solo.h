@@ -40,7 +40,9 @@ struct pkg_slot;
 
 /* Return: true while the package is not as its record says, and is halted or started here. */
 bool pkg_solo_settle(struct pkg *pkg, struct pkg_slot *slot);
-/* Ends that when the record has changed. After the tie it asks for the halts of commands. */
+/* Is a package that @package needs down on this node, although its record says that it runs? */
+bool pkg_solo_delays_start(const struct pkg *pkg, u16 package);
+/* Forgets all that once the record has changed. After the tie it asks for the halts of commands. */
 void pkg_solo_review(struct pkg *pkg, u16 slot);
 /* Return: true if this node carries out @ask alone. */
 bool pkg_solo_ask(struct pkg *pkg, struct pkg_ask *ask);

@@ -32,7 +32,8 @@ static bool edge_breaks(const struct pkg *pkg, const struct pkg_edge *edge, u16 
 	return breaks;
 }
 
-void pkg_restart_collect(const struct pkg *pkg, u16 first, u8 *slots)
+/* Adds @first to @slots, and the runs that its halt takes down. */
+static void collect(const struct pkg *pkg, u16 first, u8 *slots)
 {
 	pkg_bit_set(slots, first, true);
 	for (u16 p = 0; p < pkg->settings_count; p++) {
@@ -77,7 +78,7 @@ struct pkg_obstacle pkg_restart_check(struct pkg *pkg, u16 slot, u16 *about)
 	struct pkg_obstacle found = { PKG_DONE, 0, PKG_NOBODY };
 	u8 slots[PKG_SLOT_BYTES] = { 0 };
 
-	pkg_restart_collect(pkg, slot, slots);
+	collect(pkg, slot, slots);
 	pkg_load_count(pkg);
 	for (u16 n = 0; n < pkg->slot_count && found.result == PKG_DONE; n++) {
 		*about = n;
@@ -112,7 +113,7 @@ void pkg_restart_ask_begin(const struct pkg *pkg, struct pkg_ask *ask)
 	ask->request.run = ask->request.run ?: r->run;
 	/* A restart is a move to the node where the package runs. */
 	ask->request.node = ask->request.node ?: r->target ?: r->owner;
-	pkg_restart_collect(pkg, ask->request.slot, ask->move.slots);
+	collect(pkg, ask->request.slot, ask->move.slots);
 }
 
 static void end_unless_back(const struct pkg *pkg, struct pkg_ask *ask, u16 n)

@@ -9,8 +9,6 @@
 
 #include <pkg/admin/pkg_ask.h>
 
-/* Adds @first to @slots, and the runs that its halt takes down. */
-void pkg_restart_collect(const struct pkg *pkg, u16 first, u8 *slots);
 /**
  * pkg_restart_check - could the run in @slot, and those that need it, start again where they are?
  * @about: set to the slot that the obstacle concerns

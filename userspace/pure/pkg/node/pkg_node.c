@@ -137,7 +137,8 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 	 * What it needs may have begun to halt since the start was proposed. The coordinator then
 	 * takes the start back, unless the package is in maintenance mode.
 	 */
-	lacking = pkg_depend_missing(pkg, slot->index, pkg->self) != PKG_NOBODY;
+	lacking = pkg_depend_missing(pkg, slot->index, pkg->self) != PKG_NOBODY ||
+		  pkg_solo_delays_start(pkg, slot->index);
 	unable = pkg->leaving || pkg->detach.stage || pkg_primary_lacks(pkg, settings) ||
 		 (slot->record.maintenance ? lacking : local->unmet);
 	/* No start clears away the remains of another definition: a halt has to come first. */

@@ -6,9 +6,7 @@
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
-#include <pkg/decide/pkg_restart.h>
 #include <pkg/migrate/pkg_migrate.h>
-#include <pkg/place/pkg_depend.h>
 
 #define NEVER	UINT64_MAX
 
@@ -35,23 +33,52 @@ static bool needs_no_partner(const struct pkg *pkg, const struct pkg_slot *slot)
 								       r->writes);
 }
 
+/* The slot of @package's run on this node, or NULL. A coordinator's proposals do not count. */
+static const struct pkg_slot *owned_slot(const struct pkg *pkg, u16 package)
+{
+	u16 n = pkg_slot_here(pkg, &pkg->settings[package]);
+
+	return n != PKG_NOBODY && pkg_owned_here(pkg, &pkg->slot[n]) ? &pkg->slot[n] : NULL;
+}
+
+/* Can only a run on this node meet the dependency? */
+static bool is_met_only_here(const struct pkg *pkg, const struct pkg_edge *edge)
+{
+	return !edge->down && (edge->location == CONF_SAME_NODE ||
+			       (!pkg->settings[edge->to].multi && owned_slot(pkg, edge->to)));
+}
+
+static bool needs_one_of(const struct pkg *pkg, u16 package, const u8 *slots)
+{
+	pkg_for_each_edge(edge, &pkg->settings[package]) {
+		const struct pkg_slot *other = owned_slot(pkg, edge->to);
+
+		if (other && is_met_only_here(pkg, edge) &&
+		    pkg_bit_get(slots, (u16)(other - pkg->slot)))
+			return true;
+	}
+	return false;
+}
+
 /* Finds this node's runs that a halt of @first ends. Return: may it halt and start them all? */
 static bool party_find(const struct pkg *pkg, u16 first, u8 slots[PKG_SLOT_BYTES])
 {
 	if (!pkg->solo || pkg->withdraws || pkg->detach.stage ||
-	    !is_recorded_running(pkg, &pkg->slot[first]))
+	    !is_recorded_running(pkg, &pkg->slot[first]) || !needs_no_partner(pkg, &pkg->slot[first]))
 		return false;
 	memset(slots, 0, PKG_SLOT_BYTES);
-	pkg_restart_collect(pkg, first, slots);
-	for (u16 n = 0; n < pkg->slot_count; n++) {
-		const struct pkg_slot *slot = &pkg->slot[n];
+	pkg_bit_set(slots, first, true);
+	if (pkg->settings[pkg->slot[first].index].successors == PKG_NOBODY)
+		return true;
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		const struct pkg_slot *slot = owned_slot(pkg, pkg->by_depth[i]);
 
-		if (!pkg_bit_get(slots, n))
+		if (!slot || slot->record.maintenance || slot->record.state > PKG_RUNNING ||
+		    !needs_one_of(pkg, slot->index, slots))
 			continue;
-		if (!pkg_owned_here(pkg, slot))
-			pkg_bit_set(slots, n, false);
-		else if (!is_recorded_running(pkg, slot) || !needs_no_partner(pkg, slot))
+		if (!is_recorded_running(pkg, slot) || !needs_no_partner(pkg, slot))
 			return false;
+		pkg_bit_set(slots, (u16)(slot - pkg->slot), true);
 	}
 	return true;
 }
@@ -114,8 +141,10 @@ static bool successor_halts(const struct pkg *pkg, u16 package)
 {
 	pkg_for_each_successor(edge, pkg, &pkg->settings[package]) {
 		const struct pkg_local *other = &pkg->settings[edge->from].local;
+		const struct pkg_slot *slot = owned_slot(pkg, edge->from);
 
-		if (other->solo.halts || other->phase == PKG_BUSY_HALTING)
+		if (other->solo.halts || other->phase == PKG_BUSY_HALTING ||
+		    (slot && slot->record.state == PKG_HALTING && other->phase != PKG_IDLE))
 			return true;
 	}
 	return false;
@@ -144,25 +173,26 @@ static bool halt_settle(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local
 	return false;
 }
 
-/* The local half of a package that @package needs, and that is down in spite of its record. */
+/* The local half of a package that @package needs on this node, and that is down; or NULL. */
 static const struct pkg_local *predecessor_down(const struct pkg *pkg, u16 package)
 {
 	pkg_for_each_edge(edge, &pkg->settings[package]) {
-		const struct pkg_settings *other = &pkg->settings[edge->to];
-		const struct pkg_local *local = &other->local;
+		const struct pkg_local *local = &pkg->settings[edge->to].local;
+		const struct pkg_slot *slot = owned_slot(pkg, edge->to);
 
-		if (!edge->down && (edge->location == CONF_SAME_NODE || !other->multi) &&
-		    pkg_record_on(pkg, other, pkg->self)->owner == pkg->self &&
-		    (local->solo.active || local->failure || local->phase != PKG_UP))
+		if (is_met_only_here(pkg, edge) &&
+		    (!slot || slot->record.state != PKG_RUNNING || local->solo.active ||
+		     local->failure || local->phase != PKG_UP))
 			return local;
 	}
 	return NULL;
 }
 
-static bool lacks_package(const struct pkg *pkg, u16 package)
+bool pkg_solo_delays_start(const struct pkg *pkg, u16 package)
 {
-	return predecessor_down(pkg, package) ||
-	       pkg_depend_missing(pkg, package, pkg->self) != PKG_NOBODY;
+	const struct pkg_local *needed = predecessor_down(pkg, package);
+
+	return needed && (needed->solo.active || needed->failure);
 }
 
 static bool may_start(const struct pkg *pkg, u16 package)
@@ -170,7 +200,7 @@ static bool may_start(const struct pkg *pkg, u16 package)
 	const struct pkg_local *local = &pkg->settings[package].local;
 
 	return pkg->assist_ready && !pkg->leaving && !local->unmet && !local->left &&
-	       !lacks_package(pkg, package);
+	       !predecessor_down(pkg, package);
 }
 
 /* The node half reports a failure, so the coordinator halts the package and places it anew. */
@@ -179,7 +209,7 @@ static void hand_over(struct pkg *pkg, u16 package)
 	struct pkg_local *local = &pkg->settings[package].local;
 
 	local->failure = local->solo.failed && local->solo.why != PKG_WHY_HALT_SCRIPT ?
-			 local->solo.why : lacks_package(pkg, package) ? PKG_WHY_DEPENDENCY :
+			 local->solo.why : predecessor_down(pkg, package) ? PKG_WHY_DEPENDENCY :
 			 PKG_WHY_NODE_LOST;
 	if (local->solo.failed && !local->left)
 		local->fact = local->solo.fact;
