@@ -220,11 +220,6 @@ void sim_kernel_receive(struct sim_world *world, u32 node, u32 from, u32 path,
 
 void sim_kernel_thaw(struct sim_world *world, u32 node)
 {
-	struct sim_kernel *kernel = &world->node[node].kernel;
-
-	if (!kernel->core)
-		return;
-	sim_kernel_check(world, node);
-	if (kernel->verdict != CORE_VERDICT_NONE)
-		sim_node_die_at(world, node, world->now_ns);
+	if (world->node[node].kernel.core)
+		sim_kernel_check(world, node);
 }

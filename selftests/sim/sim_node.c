@@ -110,6 +110,9 @@ static void thaw(struct sim_world *world, struct sim_event *event)
 	n->frozen = false;
 	sim_trace(world, event->node, "thaw", " ");
 	sim_kernel_thaw(world, event->node);
+	/* The freeze has put off the end of a panic or a TOC, and so the reboot. */
+	if (n->dead_ns != SIM_NEVER)
+		sim_node_die_at(world, event->node, world->now_ns);
 	if (n->kernel.verdict == CORE_VERDICT_NONE)
 		check_thawed(world, event->node);
 	else
