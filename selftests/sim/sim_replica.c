@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The primary acknowledges a row only when each node that may have a score has it.  It takes the
- * score of a node that it cannot reach, durably, before it goes on without that node.
+ * score of a node that it cannot reach, durably, before it goes on without that node.  Such a write
+ * may take effect after that node's promotion, so a primary restores its own score.
  */
 #include <stdio.h>
 
@@ -110,6 +111,11 @@ static void primary_tick(struct sim_world *world, u32 node)
 	struct sim_replica *own = &all->node[node];
 	bool complete = true;
 
+	if (score_of(world, node, node) < 0) {
+		if (!own->asked)
+			set(world, node, node, SCORE, "1000", false);
+		return;
+	}
 	for (u32 other = 0; other < world->params.nodes; other++) {
 		bool reached = other != node && reaches(world, node, other);
 
@@ -126,7 +132,7 @@ static void primary_tick(struct sim_world *world, u32 node)
 			set(world, node, other, SCORE, "-1", false);
 		}
 	}
-	if (!complete || score_of(world, node, node) < 0)
+	if (!complete)
 		return;
 	own->rows = ++all->acknowledged;
 	for (u32 other = 0; other < world->params.nodes; other++)
