@@ -280,6 +280,31 @@ static void a_refused_formation_backs_off(void **state)
 	assert_int_equal(last_sent(FORM_PREPARE)->form_prepare.ballot.counter, 51);
 }
 
+static void a_node_that_is_heard_but_does_not_promise_is_asked_for(void **state)
+{
+	struct member_disk disk;
+
+	for (int later = 0; later < 2; later++) {
+		begin(1);
+		s.config.node_count = 2;
+		s.config.asks = true;
+		disk = disk_of("1", NULL);
+		start(MEMBER_START_AUTO, &disk);
+		hear("2", 0);
+		pass(300);
+		assert_int_equal(member_phase(s.member), MEMBER_PHASE_FORMING);
+		assert_acted(ASK_GENERATION, 0);
+		pass(2000);
+		assert_acted(ASK_GENERATION, 1);
+		assert_int_equal(member_phase(s.member), MEMBER_PHASE_FORMING);
+		tell(EPOCH_SEEN, .epoch = later ? MEMBER_ERA_EPOCHS + 1 : EPOCH);
+		tell(GENERATION, .generation = s.config.generation);
+		pass(100);
+		assert_int_equal(member_phase(s.member),
+				 later ? MEMBER_PHASE_SEARCHING : MEMBER_PHASE_MEMBER);
+	}
+}
+
 static void too_few_nodes_are_logged_once(void **state)
 {
 	struct member_disk disk;
@@ -330,6 +355,7 @@ int main(void)
 		cmocka_unit_test(a_forming_node_writes_each_vote_once_and_before_it_answers),
 		cmocka_unit_test(a_formation_waits_once_for_each_absent_member),
 		cmocka_unit_test(a_refused_formation_backs_off),
+		cmocka_unit_test(a_node_that_is_heard_but_does_not_promise_is_asked_for),
 		cmocka_unit_test(too_few_nodes_are_logged_once),
 		cmocka_unit_test(a_majority_forms_in_the_end_without_an_arbiter_that_fell_silent),
 	};

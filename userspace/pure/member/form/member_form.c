@@ -332,7 +332,7 @@ static void decide_check(struct member *m)
 		return;
 	if (f->promised != f->asked && waited < PROMISE_INTERVALS * patient_interval(m))
 		return;
-	if (f->promised >> self & 1)
+	if (f->promised >> self & 1 && member_generation_checked(m, f->promised, f->started_ns))
 		form_decide(m);
 }
 
@@ -516,7 +516,7 @@ void member_form_tick(struct member *m)
 		f->present_since_ns = m->now_ns;
 	}
 	if (f->phase == MEMBER_FORM_IDLE) {
-		if (m->now_ns >= form_due(m) && member_generation_checked(m))
+		if (m->now_ns >= form_due(m) && member_generation_checked(m, present, m->now_ns))
 			form_start(m);
 	} else if (m->now_ns >= f->next_ns) {
 		ballot_tick(m);

@@ -77,7 +77,7 @@ u64 member_await_until(const struct member *m, u64 present, bool arbiter_answers
 
 /* member_generation.c */
 bool member_generation_admits(struct member *m, const struct member_message *message);
-bool member_generation_checked(struct member *m);
+bool member_generation_checked(struct member *m, u64 nodes, u64 begin_ns);
 void member_generation_answered(struct member *m, u64 generation);
 
 #endif

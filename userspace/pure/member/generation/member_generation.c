@@ -35,14 +35,19 @@ bool member_generation_admits(struct member *m, const struct member_message *mes
 	return false;
 }
 
-/* May a formation begin now? One without all nodes waits until they were asked. */
-bool member_generation_checked(struct member *m)
+/*
+ * May a ballot that begins at @begin_ns form a cluster of @nodes, by slot? One without all nodes
+ * waits until they were asked.
+ */
+bool member_generation_checked(struct member *m, u64 nodes, u64 begin_ns)
 {
 	struct member_forming *f = &m->form;
 
-	if (!m->config.asks || member_bits(f->present) == m->config.node_count)
+	if (!m->config.asks || member_bits(nodes) == m->config.node_count)
 		return true;
-	if (f->checked_present == f->present && m->now_ns < f->checked_until_ns)
+	if (f->checking)
+		return false;
+	if (f->checked_present == f->present && begin_ns < f->checked_until_ns)
 		return true;
 	f->checking = true;
 	f->checked_present = f->present;
