@@ -112,6 +112,26 @@ static void a_package_that_stays_down_is_not_awaited(void **state)
 	}
 }
 
+/* The database makes room for the proxy only at the end of the takeover wait. */
+static void a_start_is_awaited_until_it_is_called_off(void **state)
+{
+	story_begin(3, "abc");
+	after(WEB, DB);
+	conf->package[PROXY].priority = 1;
+	nodes_set(PROXY, "12");
+	nodes_set(WEB, "3");
+	nodes_set(DB, "2");
+	excludes(PROXY, DB, CONF_SAME_NODE);
+	w.start_ns = 2 * TAKEOVER_MS * MS;
+	world_form();
+	world_view(1 << 2 | 1 << 3);
+	wait_ms(100);
+	assert_int_equal(status(DB).state, PKG_STARTING);
+	assert_int_equal(status(WEB).state, PKG_HALTED);
+	wait_ms(6 * TAKEOVER_MS);
+	assert_places("2 3 -");
+}
+
 static void cmrunpkg_waits_for_a_start(void **state)
 {
 	tiers("abc");
@@ -168,6 +188,7 @@ int main(void)
 		cmocka_unit_test(no_halt_is_followed),
 		cmocka_unit_test(a_failover_keeps_the_order),
 		cmocka_unit_test(a_package_that_stays_down_is_not_awaited),
+		cmocka_unit_test(a_start_is_awaited_until_it_is_called_off),
 		cmocka_unit_test(cmrunpkg_waits_for_a_start),
 		cmocka_unit_test(one_instance_is_enough),
 		cmocka_unit_test(a_node_or_the_cluster_halts_them_in_reverse),

@@ -182,7 +182,8 @@ static bool is_coming(const struct pkg *pkg, u16 package, u16 node)
 	/* It may run now, but be about to halt and start again. */
 	if (progress == RUNS)
 		return goal->at && goal->now && !goal->keep && !settings->migrates;
-	return progress != STAYS_DOWN && (goal->at || goal->undecided);
+	/* The halt that the plan has for a start may be put off, and then dropped. */
+	return progress == STARTS || (progress != STAYS_DOWN && (goal->at || goal->undecided));
 }
 
 bool pkg_after_delays_start(const struct pkg *pkg, u16 package, u16 node)
