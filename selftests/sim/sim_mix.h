@@ -37,6 +37,7 @@ struct sim_tally {
  * @reset: the last incarnation that a package took down
  * @ordered: starts of the first package by an administrator
  * @busy: a script runs; valid while check.owner has the package on that node
+ * @met: the packages that were starting on its node when its last start was decided
  * @unfit: the node lacks the package's subnet; that may outlast the faults
  */
 struct sim_mix {
@@ -46,6 +47,7 @@ struct sim_mix {
 	u32 ordered;
 	bool busy[SIM_NODES_MAX][SIM_PACKAGES_MAX];
 	struct sim_tally tally;
+	u32 met[SIM_PACKAGES_MAX];
 	bool unfit[SIM_NODES_MAX][SIM_PACKAGES_MAX];
 	struct sim_seen seen[SIM_NODES_MAX][SIM_PACKAGES_MAX];
 };
@@ -75,6 +77,9 @@ enum pkg_outcome sim_move_outcome(struct sim_world *world, u32 node, const struc
 bool sim_move_compare(const struct sim_world *world, u32 node, struct pkg *pkg);
 /* Does the new record only tell the age of a reset, as it does every few minutes at rest? */
 bool sim_move_only_ages(struct sim_world *world, u32 node, const struct pkg *pkg, u16 package);
+/* Calls pkg_step(), and fills sim_mix.met for the starts that it decides. */
+void sim_move_step(struct sim_world *world, u32 node, struct pkg *pkg,
+		   const struct pkg_event *event);
 void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 		      const struct pkg_action *action);
 

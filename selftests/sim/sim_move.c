@@ -118,16 +118,54 @@ bool sim_move_only_ages(struct sim_world *world, u32 node, const struct pkg *pkg
 	return ages;
 }
 
-/* The records of one round arrive one by one, so only the coordinator knows of all of them. */
-static bool is_called_off(const struct pkg *pkg, u16 package, u16 node)
+/* Does cmrunpkg propose this start itself, and not the plan for a target or an order? */
+static bool is_by_command(const struct pkg_slot *slot)
 {
-	const struct pkg *leader = sim_pkg_library(pkg->view.coordinator - 1);
-
-	return package < leader->settings_count &&
-	       pkg_record_on(leader, &leader->settings[package], node)->state == PKG_HALTING;
+	return slot->proposed.why == PKG_WHY_ADMIN && !slot->record.target &&
+	       slot->proposed.serial == slot->record.serial;
 }
 
-/* A new run begins on @node, while the start of a package of its start_after goes on there. */
+/*
+ * Returns the packages that were starting on the node of @own when its start was decided.
+ * @before: the run of each slot before that step.  Within a step a command may come before or after
+ * any other start, and the records do not tell which.
+ */
+static u32 starts_met(const struct pkg *pkg, const struct pkg_slot *own, const u32 *before)
+{
+	u32 met = 0;
+
+	for (u16 n = 0; n < pkg->slot_count; n++) {
+		const struct pkg_slot *other = &pkg->slot[n];
+		const struct pkg_record *r = pkg_slot_latest(other);
+
+		if (r->state == PKG_STARTING && r->owner == own->proposed.owner &&
+		    (r->run == before[n] || (!is_by_command(own) && !is_by_command(other))))
+			met |= 1U << other->index;
+	}
+	return met;
+}
+
+void sim_move_step(struct sim_world *world, u32 node, struct pkg *pkg,
+		   const struct pkg_event *event)
+{
+	u32 before[SIM_PACKAGES_MAX * (SIM_NODES_MAX + 1)] = { 0 };
+
+	for (u16 n = 0; world->params.placement && n < pkg->slot_count; n++)
+		before[n] = pkg_slot_latest(&pkg->slot[n])->run;
+	pkg_step(pkg, sim_node_clock(world, node), event);
+	for (u16 n = 0; world->params.placement && n < pkg->slot_count; n++) {
+		const struct pkg_slot *slot = &pkg->slot[n];
+
+		if (slot->pending && slot->proposed.run != before[n])
+			world->mix.met[slot->index] = starts_met(pkg, slot, before);
+	}
+}
+
+/*
+ * Does a new run begin on @node, while the start of a package of its start_after goes on there?
+ * Records are not committed in the order of their decisions, so that start counts only if it had
+ * been decided, and not called off, when the run was.
+ */
 static bool starts_too_early(const struct sim_world *world, u32 node, const struct pkg *pkg,
 			     u16 package, const struct pkg_status *now)
 {
@@ -145,7 +183,7 @@ static bool starts_too_early(const struct sim_world *world, u32 node, const stru
 		if (other.state == PKG_STARTING && other.node == now->node &&
 		    other.migration.stage != PKG_MIGRATION_HANDOVER &&
 		    pkg->settings[first].local.phase == PKG_BUSY_STARTING &&
-		    !is_called_off(pkg, first, now->node))
+		    world->mix.met[package] >> first & 1)
 			return true;
 	}
 	return false;

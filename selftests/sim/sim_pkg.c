@@ -31,11 +31,6 @@ static struct pkg *pkg_of(u32 node)
 	return memory[node];
 }
 
-const struct pkg *sim_pkg_library(u32 node)
-{
-	return pkg_of(node);
-}
-
 /* Every package may run on every node, each with another one first; see breaks(). */
 static void configure(const struct sim_world *world)
 {
@@ -283,7 +278,7 @@ void sim_pkg_give(struct sim_world *world, u32 node, const struct pkg_event *eve
 
 	if (!user->alive)
 		return;
-	pkg_step(pkg_of(node), sim_node_clock(world, node), event);
+	sim_move_step(world, node, pkg_of(node), event);
 	while (user->alive && user->life == life &&
 	       pkg_next(pkg_of(node), sim_node_clock(world, node), &action))
 		act(world, node, &action);

@@ -19,7 +19,6 @@ struct sim_pkg_message {
 	u8 data[PKG_MESSAGE_MAX];
 };
 
-const struct pkg *sim_pkg_library(u32 node);
 void sim_pkg_reset(struct sim_world *world, u32 node);
 void sim_pkg_give(struct sim_world *world, u32 node, const struct pkg_event *event);
 void sim_pkg_committed(struct sim_world *world, u32 node, const struct member_record *record);
