@@ -537,7 +537,8 @@ void sim_pkg_tick(struct sim_world *world, u32 node)
 	if (user->alive && world->nemesis.over && !world->params.placement &&
 	    !world->params.recovery)
 		mend(world, node);
-	if (user->alive && user->leaving && !user->app.asked_leave) {
+	if (user->alive && user->leaving && !user->app.asked_leave &&
+	    pkg_admin_room(pkg_of(node))) {
 		user->app.asked_leave = true;
 		ask(world, node, ADMIN_LEAVE, PKG_OP_LEAVE, 0);
 	}
