@@ -227,6 +227,8 @@ static void stage_converge(struct sim_world *world, const char *why)
 	for (u32 node = 0; node < world->params.nodes && !why; node++)
 		if (world->node[node].user.leaving)
 			why = "a node that was asked to leave has not left";
+		else if (sim_pkg_is_moving(world, node))
+			why = "a move that was asked for has not ended";
 	if (why) {
 		if (sim_override_operate(world))
 			why = "the operator halts the cluster";

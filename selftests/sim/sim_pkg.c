@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <pkg/base/pkg_flags.h>
+#include <pkg/base/pkg_private.h>
 #include <pkg/pkg_ready.h>
 
 #include "sim_world.h"
@@ -440,6 +441,19 @@ static void ask(struct sim_world *world, u32 node, u64 id, enum pkg_op op, u32 p
 	event.admin.shutdown = op == PKG_OP_LEAVE;
 	snprintf(event.admin.package, sizeof(event.admin.package), "p%u", package);
 	sim_pkg_give(world, node, &event);
+}
+
+bool sim_pkg_is_moving(const struct sim_world *world, u32 node)
+{
+	const struct sim_user *user = &world->node[node].user;
+
+	if (!world->params.real_packages || !user->alive || user->app.fresh)
+		return false;
+	for (u32 i = 0; i < PKG_ADMIN_MAX; i++)
+		if (pkg_of(node)->ask[i].phase != PKG_ASK_FREE &&
+		    pkg_of(node)->ask[i].request.op == PKG_OP_MOVE)
+			return true;
+	return false;
 }
 
 /*

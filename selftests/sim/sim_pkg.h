@@ -19,6 +19,8 @@ struct sim_pkg_message {
 	u8 data[PKG_MESSAGE_MAX];
 };
 
+/* Is a move that was asked for on @node still unanswered? */
+bool sim_pkg_is_moving(const struct sim_world *world, u32 node);
 void sim_pkg_reset(struct sim_world *world, u32 node);
 void sim_pkg_give(struct sim_world *world, u32 node, const struct pkg_event *event);
 void sim_pkg_committed(struct sim_world *world, u32 node, const struct member_record *record);
