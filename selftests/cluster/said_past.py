@@ -152,6 +152,18 @@ def _downtime(past, name, row, until):
         yield said - error <= most, f"{name} was down for at most {most:.0f} s, not {said:.0f} s"
 
 
+def _end(past, told):
+    """When the story ends, for a comparison with the ledger.  The ledger may notice an event up to
+    SLACK_S after the cluster, and a whole failover can be shorter.  So if the ledger has the start
+    that ends the story, the later of the two times counts."""
+    up = seconds(told, "up_us")
+    if not up:
+        return seconds(told, "end_us", math.inf)
+    starts = [outage.up for outage in past.outages if abs(outage.up - up) <= SLACK_S and
+              (outage.package, outage.target) == (told["package"], told.get("to"))]
+    return max(up, min(starts, key=lambda start: abs(start - up), default=up))
+
+
 def _is_latest(past, told, package, evidence_gone):
     """cmwhy promises the last event, so an older one is a wrong answer."""
     accidents = [outage for outage in past.accidents if package in (None, outage.package)]
@@ -164,7 +176,7 @@ def _is_latest(past, told, package, evidence_gone):
         denied = cause != "service_failed" and "no node was lost" in told["headline"]
         yield not denied and UNKNOWN, truth
         return
-    end = seconds(told, "up_us") or seconds(told, "end_us", math.inf)
+    end = _end(past, told)
     ongoing = told.get("incident") and not told.get("up_us")
     yield (ongoing or end >= last.down - SLACK_S * (not told.get("up_us")) or
            evidence_gone and UNKNOWN, f"that was over at {past.at(end)}; later {truth}")

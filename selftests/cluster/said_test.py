@@ -53,6 +53,23 @@ def test_story():
     assert right("node1# cmmovepkg p1", kind="move", lost=None)
 
 
+def test_late_ledger():
+    """the ledger may see a whole failover after its end, but the one before it is still too old"""
+    known = _past("node1# work kill p1-a")
+    known.runs = [ledger.Run(node, "service", "p1-a", "p1", "", 0, first=first, last=last)
+                  for node, first, last in (("node2", 10, 99), ("node1", 99.4, 100),
+                                            ("node2", 100.1, 200))]
+
+    def right(to, up, **changes):
+        told = STORY | {"lost": None, "from": None, "to": to, "broken_us": (up - 0.1) * S,
+                        "up_us": up * S, "outage_us": None} | changes
+        return _right(said_past.story(known, told, None, [], False))
+
+    assert right("node2", 100.1) and right("node2", 99.8)
+    assert not right("node1", 99.4) and not right("node1", 99.8) and not right("node2", 97)
+    assert not right("node2", 99.8, kind="move")
+
+
 def test_blame():
     """a story must not blame a healthy package, a healthy network, or a reset that has worked"""
     def right(*deeds, **changes):
@@ -173,5 +190,5 @@ def test_problems():
     assert not _right(said_commands.rolling("stopped at a failure", status(1, "package_down")))
 
 
-TESTS = (test_story, test_history, test_removed, test_now, test_alerts, test_commands,
-         test_problems)
+TESTS = (test_story, test_late_ledger, test_blame, test_outlook, test_history, test_removed,
+         test_now, test_alerts, test_commands, test_problems)
