@@ -78,6 +78,7 @@ void member_peer_report(struct member *m, u16 id, u64 incarnation,
 		return;
 	peer->has_report = true;
 	peer->report_incarnation = incarnation;
+	peer->report_ns = m->now_ns;
 	peer->report = *heard;
 	peer->whole_epoch = 0;
 	m->links_changed = true;

@@ -51,7 +51,7 @@ struct member_out {
 
 /**
  * struct member_peer - what is known of another configured node
- * @report: whom it said last that it hears, under @report_incarnation
+ * @report: whom it said last that it hears, under @report_incarnation, at @report_ns
  * @whole_epoch: @report was found to have all members of the view of this epoch; 0: no
  * @cut: its report of lost sessions, for the view of @cut_epoch
  * @notes, @notes_sent: CORE_HB_NOTES from it, and to it
@@ -81,6 +81,7 @@ struct member_peer {
 	u64 no_disk_ns;
 	u64 cut, cut_epoch;
 	u64 report_incarnation;
+	u64 report_ns;
 	u64 whole_epoch;
 	struct member_heard report;
 	struct member_origin origin;

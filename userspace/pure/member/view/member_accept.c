@@ -121,7 +121,8 @@ void member_on_prepare(struct member *m, const struct member_message *message)
 	if (message->prepare.ballot.node != message->from || m->installing.active ||
 	    !core_view_holds(&m->installed, message->from, message->incarnation))
 		return;
-	if (member_power_shuns(m, message->from))
+	if (member_power_shuns(m, message->from) ||
+	    member_choose_shuns(m, message->from, MEMBER_PROPOSAL_PREPARE))
 		return;
 	if (m->kernel_accepted.epoch &&
 	    member_tie_shunned(m) >> core_view_find(&m->installed, message->from) & 1)
@@ -148,7 +149,8 @@ static bool accept_is_due(struct member *m, const struct member_message *message
 		return false;
 	if (m->installing.active || m->call != MEMBER_KERNEL_NONE)
 		return false;
-	if (member_power_shuns(m, message->from))
+	if (member_power_shuns(m, message->from) ||
+	    member_choose_shuns(m, message->from, MEMBER_PROPOSAL_ACCEPT))
 		return false;
 	if (member_ballot_compare(&value->ballot, &m->promised) < 0) {
 		refuse_send(m, message->from, &value->ballot);

@@ -132,7 +132,7 @@ static bool linked(struct member *m, u16 at, u64 others)
 }
 
 /* Would a member be left out that is alive, wants to stay, and is not cut off from all others? */
-bool member_choose_doubtful(struct member *m)
+static bool doubtful(struct member *m)
 {
 	const struct member_proposal *p = &m->proposal;
 	u64 staying = stay(m), dropped = p->promised & ~p->leaving & ~p->gasped & ~staying;
@@ -142,6 +142,150 @@ bool member_choose_doubtful(struct member *m)
 		    linked(m, i, staying))
 			return true;
 	return member_tie_ahead(m, dropped);
+}
+
+/* How long the reports of one cut take. Kernels notice a silence at their own ticks. */
+static u64 reports_time(const struct member *m)
+{
+	return 2 * m->config.interval_ns + m->config.interval_ns / 4;
+}
+
+/*
+ * Must the proposal wait for further losses (rule 6)? The first report of a cut does not show which
+ * side is cut off. PREPARE is repeated to all meanwhile, so that the next in rank keeps waiting.
+ */
+bool member_choose_awaits_losses(struct member *m)
+{
+	struct member_proposal *p = &m->proposal;
+	u64 step = m->config.interval_ns / 4;
+
+	p->awaits_losses = member_link_lost(m) &&
+			   m->now_ns < m->links_lost_ns + reports_time(m) &&
+			   doubtful(m);
+	if (p->awaits_losses && (p->next_ns <= m->now_ns || p->next_ns > m->now_ns + step))
+		p->next_ns = m->now_ns + step;
+	return p->awaits_losses;
+}
+
+/* Could this member vote on a new view now, and has it not accepted the value that @rival has? */
+static bool able(struct member *m, u16 at, const struct member_peer *rival)
+{
+	const struct core_member *member = &m->installed.member[at];
+	const struct member_peer *peer = member_peer_find(m, member->id);
+
+	if (!peer)
+		return !m->leaving && !m->kernel_accepted.epoch;
+	if (peer->frontier.epoch > m->installed.epoch &&
+	    peer->frontier.hash == rival->frontier.hash)
+		return false;
+	return member_hears(m, member->id, member->incarnation) && !peer->no_session &&
+	       !member_wants_out(m, member) && !(peer->notes & CORE_HB_NO_DISK) &&
+	       !(peer->flags & (MEMBER_PEER_STALLED | MEMBER_PEER_LEAVING));
+}
+
+/* Fills @hears for all members, and returns the size of the largest set with the member @at. */
+static unsigned int largest_with(struct member *m, u16 at, u64 *hears)
+{
+	for (u16 i = 0; i < m->installed.count; i++)
+		hears[i] = hears_of(m, i);
+	return member_bits(member_clique(hears, m->installed.count, at));
+}
+
+/*
+ * Returns the largest set of able members, with this node, in which all hear each other, if it is a
+ * majority and larger than each such set of the member @proposer. Returns 0 otherwise.
+ */
+static u64 larger_set(struct member *m, u16 proposer)
+{
+	u16 count = m->installed.count, self = core_view_find(&m->installed, m->config.node_id);
+	const struct member_peer *rival = member_peer_find(m, m->installed.member[proposer].id);
+	u64 hears[MEMBER_NODES_MAX] = { 0 }, set;
+	unsigned int theirs = largest_with(m, proposer, hears);
+
+	/* After a further failure the first view that can be chosen is better than a wait. */
+	if (member_bits(hears[self] | hears[proposer] | 1ULL << self | 1ULL << proposer) < count)
+		return 0;
+	for (u16 i = 0; i < count; i++)
+		if (!able(m, i, rival))
+			hears[i] = 0;
+	set = member_clique(hears, count, self);
+	return member_bits(set) > theirs && 2 * member_bits(set) > count ? set : 0;
+}
+
+/* Returns the members that are cut off from @proposer, and whose cmclds have worked since. */
+static u64 witnesses(struct member *m, u16 proposer)
+{
+	const struct core_member *member = m->installed.member;
+	u64 found = 0;
+
+	for (u16 i = 0; i < m->installed.count; i++) {
+		const struct member_peer *peer = member_peer_find(m, member[i].id);
+
+		if (i != proposer && (!peer || peer->report_ns >= m->grace.since_ns) &&
+		    !(member_peer_says_hears(m, &member[i], &member[proposer]) &&
+		      member_peer_says_hears(m, &member[proposer], &member[i])))
+			found |= 1ULL << i;
+	}
+	return found;
+}
+
+/* May losses still be unreported? A complete partition then looks like a partial one. */
+static bool contest_is_young(const struct member *m)
+{
+	return m->now_ns < m->grace.since_ns + 2 * m->config.interval_ns;
+}
+
+/* Is a link lost, and does a larger set still have time to choose its view? */
+static bool contest_is_open(struct member *m)
+{
+	member_grace_tick(m);
+	return member_link_lost(m) && m->now_ns < m->grace.since_ns + m->config.timeout_ns;
+}
+
+/*
+ * Must the ballot of node @id get no help in @phase, because a larger set can go on without that
+ * node (rule 2)? The set is a majority, so its leases hold meanwhile.
+ */
+bool member_choose_shuns(struct member *m, u16 id, enum member_proposal_phase phase)
+{
+	int proposer = core_view_find(&m->installed, id);
+	u64 beyond;
+
+	if (proposer < 0 || id == m->config.node_id || !contest_is_open(m))
+		return false;
+	/* If it proves to be a tie, that has no time to repeat PREPARE. */
+	if (contest_is_young(m))
+		return phase == MEMBER_PROPOSAL_ACCEPT && larger_set(m, proposer);
+	beyond = witnesses(m, proposer);
+	return beyond && beyond & larger_set(m, proposer);
+}
+
+/* Notes a promise of the member @at, if it is late enough to show that this node is not shunned. */
+void member_choose_renew(struct member *m, u16 at)
+{
+	if (m->grace.epoch && m->now_ns >= m->grace.since_ns + reports_time(m))
+		m->proposal.renewed |= 1ULL << at;
+}
+
+/*
+ * Must the value without the members @lost wait, because one that stays may be in a larger set
+ * (rule 2)? The lost send no reports here, so only that member can tell: by promising again.
+ */
+bool member_choose_contested(struct member *m, u64 lost)
+{
+	const struct member_proposal *p = &m->proposal;
+	u16 count = m->installed.count, self = core_view_find(&m->installed, m->config.node_id);
+	u64 hears[MEMBER_NODES_MAX] = { 0 }, asked = p->promised & ~p->renewed & ~lost;
+	unsigned int ours;
+
+	if (!contest_is_open(m))
+		return false;
+	ours = largest_with(m, self, hears);
+	for (u16 i = 0; i < count; i++)
+		if (asked >> i & 1 && i != self && hears[i] & lost &&
+		    (contest_is_young(m) || member_bits(member_clique(hears, count, i)) > ours))
+			return true;
+	return false;
 }
 
 /* Leavers that take part count as if they stayed: they go in order. */

@@ -118,23 +118,6 @@ static u64 grace_end_ns(struct member *m, u64 lost)
 	return end_ns;
 }
 
-/* A node that is being cut off misses the others one by one, so it may see a tie for a moment. */
-static bool tie_is_doubtful(struct member *m, u64 lost)
-{
-	const struct core_member *member = m->installed.member;
-
-	if (2 * member_bits(lost) < m->installed.count)
-		return false;
-	for (u16 i = 0; i < m->installed.count; i++) {
-		if (lost >> i & 1 || member[i].id == m->config.node_id)
-			continue;
-		for (u16 k = 0; k < m->installed.count; k++)
-			if (lost >> k & 1 && member_peer_says_hears(m, &member[i], &member[k]))
-				return true;
-	}
-	return false;
-}
-
 bool member_grace_delays(struct member *m)
 {
 	struct member_proposal *p = &m->proposal;
@@ -147,9 +130,8 @@ bool member_grace_delays(struct member *m)
 	/* A member that returns hears the others one by one, and must not exclude the last. */
 	if (m->grace.returned_ns)
 		end_ns = member_later(end_ns, m->grace.returned_ns + 2 * interval_ns);
-	if (tie_is_doubtful(m, lost))
-		end_ns = member_later(end_ns, member_earlier(m->now_ns + interval_ns / 8,
-				      m->grace.since_ns + 2 * interval_ns));
+	if (m->now_ns >= end_ns && member_choose_contested(m, lost))
+		end_ns = m->now_ns + interval_ns / 8;
 	if (m->now_ns >= end_ns)
 		return false;
 	for (u16 i = 0; i < m->installed.count; i++)

@@ -29,6 +29,7 @@ struct member_proposal {
 	u64 next_ns;			/* next look or repetition */
 	u64 decide_ns;			/* not before, unless all have promised */
 	u64 promised;			/* members, by index in the installed view */
+	u64 renewed;			/* promised when all losses were known (rule 2) */
 	u64 gasped;			/* counted as promises (rule 7) */
 	u64 off;			/* dead, with unknown votes (rule 32) */
 	u64 leaving;
@@ -68,7 +69,10 @@ void member_on_arbiter(struct member *m, const struct member_message *message);
 bool member_choose(struct member *m, struct core_view *view);
 /* Is a member heard that has not promised? */
 bool member_choose_late(struct member *m);
-bool member_choose_doubtful(struct member *m);
+bool member_choose_awaits_losses(struct member *m);
+bool member_choose_shuns(struct member *m, u16 id, enum member_proposal_phase phase);
+void member_choose_renew(struct member *m, u16 at);
+bool member_choose_contested(struct member *m, u64 lost);
 const struct core_view *member_choose_bound(struct member *m);
 
 /* member_value.c: pure functions of rules 4 and 7 and of the quorum */

@@ -89,7 +89,7 @@ void member_propose_stop(struct member *m)
 	m->proposal.phase = MEMBER_PROPOSAL_IDLE;
 }
 
-/* A higher ballot is under way: stand back for a random time. */
+/* A higher ballot is under way: stand back for a random time, unless it is shunned (rule 2). */
 void member_propose_preempted(struct member *m, u16 by, const struct member_ballot *ballot)
 {
 	u64 interval = m->config.interval_ns;
@@ -99,6 +99,8 @@ void member_propose_preempted(struct member *m, u16 by, const struct member_ball
 		return;
 	member_report(m, MEMBER_REASON_PREEMPTED, by, m->installed.epoch + 1, ballot->counter);
 	member_propose_stop(m);
+	if (member_choose_shuns(m, ballot->node, MEMBER_PROPOSAL_PREPARE))
+		return;
 	m->not_before_ns = m->now_ns + member_patience(m) *
 			   (interval + member_random(m, 2 * interval));
 	m->not_before_ns = member_later(m->not_before_ns, member_tie(m).retry_ns);
@@ -130,6 +132,7 @@ void member_on_promise(struct member *m, const struct member_message *message)
 		return;
 	if (message->from != m->config.node_id)
 		member_peer_report(m, message->from, message->incarnation, &promise->heard);
+	member_choose_renew(m, at);
 	if (p->phase == MEMBER_PROPOSAL_ACCEPT || (p->forgives && p->promised >> at & 1))
 		return;
 	p->promised |= 1ULL << at;
@@ -172,24 +175,6 @@ static bool state_fetch(struct member *m, u64 state)
 	return true;
 }
 
-/*
- * Rule 6: the first report of a cut does not show which side is cut off. Kernels notice a silence
- * at their own ticks, so the reports spread over two intervals. PREPARE is repeated to all
- * meanwhile, so that the next in rank does not take over.
- */
-static bool losses_awaited(struct member *m)
-{
-	struct member_proposal *p = &m->proposal;
-	u64 step = m->config.interval_ns / 4;
-
-	p->awaits_losses = member_link_lost(m) &&
-			   m->now_ns < m->links_lost_ns + 2 * m->config.interval_ns + step &&
-			   member_choose_doubtful(m);
-	if (p->awaits_losses && (p->next_ns <= m->now_ns || p->next_ns > m->now_ns + step))
-		p->next_ns = m->now_ns + step;
-	return p->awaits_losses;
-}
-
 /* Rule 2: after one interval, or when all of the view have promised. */
 void member_propose_decide(struct member *m)
 {
@@ -209,8 +194,8 @@ void member_propose_decide(struct member *m)
 	if (!member_quorum(&m->installed, known, p->arbiter_promised) || member_isolation_delays(m))
 		return;
 	bound = member_choose_bound(m);
-	/* What the dead accepted may bind only for want of promises under way. */
-	if (bound && p->gasped && !all && in_time)
+	/* What the dead or a shunned proposer accepted may bind only for want of promises. */
+	if (bound && !all && in_time && (p->gasped || member_choose_late(m)))
 		return;
 	if (bound) {
 		p->value = *bound;
@@ -222,7 +207,7 @@ void member_propose_decide(struct member *m)
 		member_propose_accept(m);
 		return;
 	}
-	if ((!all && in_time) || losses_awaited(m))
+	if ((!all && in_time) || member_choose_awaits_losses(m))
 		return;
 	/* With the votes of the other half the arbiter would not be asked. */
 	if (p->promised & member_tie(m).others && yields(m))
