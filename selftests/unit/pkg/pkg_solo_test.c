@@ -54,6 +54,7 @@ static void a_halt_takes_dependants_down_and_a_run_brings_them_back(void **state
 	assert_places("- - 2");
 	assert_int_equal(seen(A).status, PKG_STATUS_DOWN);
 	assert_int_equal(seen(B).why, PKG_WHY_DEPENDENCY);
+	assert_int_equal(seen(B).waits.other, A);
 	assert_command(E_DEPENDENCY, 2, RUN, .package = "b");
 	assert_int_equal(answer.other, A);
 	assert_command(DONE, 2, RUN, .package = "a");
@@ -77,6 +78,21 @@ static void a_halt_outlasts_the_tie(void **state)
 	assert_int_equal(w.node[2].halts[A], 1);
 	assert_command(DONE, 1, ENABLE, .package = "a");
 	assert_places("2 2 2");
+}
+
+static void an_enable_outlasts_the_tie(void **state)
+{
+	tie_begin();
+	tie_set(false);
+	assert_command(DONE, 2, DISABLE, .package = "c");
+	tie_set(true);
+	assert_command(DONE, 2, HALT, .package = "c");
+	assert_command(DONE, 2, ENABLE, .package = "c");
+	assert_places("2 2 2");
+	assert_true(seen(C).auto_run);
+	tie_set(false);
+	assert_places("2 2 2");
+	assert_true(status(C).auto_run);
 }
 
 static void a_restart_goes_on_when_the_tie_ends(void **state)
@@ -140,9 +156,9 @@ static void only_the_owner_acts(void **state)
 {
 	tie_begin();
 	pkg_solo_allow(w.node[1].pkg, true);
-	assert_int_equal(pkg_solo_ops(w.node[1].pkg, A), 0);
-	assert_false(pkg_solo_covers(pkg_solo_ops(w.node[2].pkg, A), PKG_OP_MOVE,
-				     &(struct pkg_manual){ 0 }, false));
+	assert_false(pkg_solo_commands(w.node[1].pkg, A));
+	assert_true(pkg_solo_commands(w.node[2].pkg, A));
+	assert_false(pkg_solo_covers(PKG_OP_MOVE, &(struct pkg_manual){ 0 }, false));
 }
 
 int main(void)
@@ -150,6 +166,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_halt_takes_dependants_down_and_a_run_brings_them_back),
 		cmocka_unit_test(a_halt_outlasts_the_tie),
+		cmocka_unit_test(an_enable_outlasts_the_tie),
 		cmocka_unit_test(a_restart_goes_on_when_the_tie_ends),
 		cmocka_unit_test(a_failed_package_is_tried_again_after_growing_pauses),
 		cmocka_unit_test(a_failed_package_moves_when_the_tie_ends),

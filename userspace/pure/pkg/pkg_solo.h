@@ -21,16 +21,17 @@ void pkg_solo_allow(struct pkg *pkg, bool allow);
  */
 bool pkg_solo_status(const struct pkg *pkg, u16 package, struct pkg_status *status);
 
-/* The requests that this node carries out alone for @package now: a bit for each enum pkg_op. */
-u32 pkg_solo_ops(const struct pkg *pkg, u16 package);
+/* Does this node carry out commands for @package alone now? */
+bool pkg_solo_commands(const struct pkg *pkg, u16 package);
 
-/* Is a request with these arguments one of @ops? @moves: it names several packages. */
-static inline bool pkg_solo_covers(u32 ops, enum pkg_op op, const struct pkg_manual *manual,
-				   bool moves)
+/* Is this such a command: a halt, start or restart, or cmmodpkg -e? @moves: it names several. */
+static inline bool pkg_solo_covers(enum pkg_op op, const struct pkg_manual *manual, bool moves)
 {
-	return ops >> op & 1 && manual->restart == (op == PKG_OP_MOVE) && !moves &&
-	       !manual->maintenance && !manual->abandon && !manual->omit && !manual->discard &&
-	       !manual->recover;
+	if (moves || manual->maintenance || manual->abandon || manual->omit || manual->discard ||
+	    manual->recover)
+		return false;
+	return op == PKG_OP_MOVE ? manual->restart :
+	       op == PKG_OP_RUN || op == PKG_OP_HALT || op == PKG_OP_ENABLE;
 }
 
 /* ---- only for the package manager itself ---- */
@@ -42,7 +43,7 @@ struct pkg_slot;
 bool pkg_solo_settle(struct pkg *pkg, struct pkg_slot *slot);
 /* Is a package that @package needs down on this node, although its record says that it runs? */
 bool pkg_solo_delays_start(const struct pkg *pkg, u16 package);
-/* Forgets all that once the record has changed. After the tie it asks for the halts of commands. */
+/* Forgets all that once the record has changed. After the tie it passes the commands on. */
 void pkg_solo_review(struct pkg *pkg, u16 slot);
 /* Return: true if this node carries out @ask alone. */
 bool pkg_solo_ask(struct pkg *pkg, struct pkg_ask *ask);

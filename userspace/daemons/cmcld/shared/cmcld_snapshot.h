@@ -146,7 +146,7 @@ struct cmcld_snapshot {
 	struct pkg_status package[CONF_PACKAGES_MAX];
 	bool observed[CONF_PACKAGES_MAX];	/* in an open tie, by pkg_run_observe() */
 	bool solo;				/* the tie is blocked */
-	u8 solo_ops[CONF_PACKAGES_MAX];		/* pkg_solo_ops() */
+	bool solo_commands[CONF_PACKAGES_MAX];	/* pkg_solo_commands() */
 	/* The instances of a multi-node package, in the order of its nodes. */
 	u16 instance_first[CONF_PACKAGES_MAX];
 	struct pkg_status instance[CONF_INSTANCES_MAX];

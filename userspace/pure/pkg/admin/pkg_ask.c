@@ -157,13 +157,13 @@ static struct pkg_ask *ask_new(struct pkg *pkg)
 	return ask;
 }
 
-void pkg_ask_halt(struct pkg *pkg, u16 package)
+void pkg_ask_silently(struct pkg *pkg, enum pkg_op op, u16 package)
 {
 	struct pkg_ask *ask = ask_new(pkg);
 
 	/* The shell counts its ids up from 1. A late reply must not fit a later request. */
 	ask->request.id = ~(pkg->now_ns + package);
-	ask->request.op = PKG_OP_HALT;
+	ask->request.op = op;
 	ask->package = ask->about = package;
 	ask->silent = true;
 }

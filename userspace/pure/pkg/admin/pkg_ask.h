@@ -55,8 +55,8 @@ struct pkg_ask {
 };
 
 void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event);
-/* Asks for the halt of @package, as cmhaltpkg does, although no command waits for it. */
-void pkg_ask_halt(struct pkg *pkg, u16 package);
+/* Makes a request for which no command waits. */
+void pkg_ask_silently(struct pkg *pkg, enum pkg_op op, u16 package);
 void pkg_ask_cancel(struct pkg *pkg, u64 id);
 void pkg_ask_reply(struct pkg *pkg, const struct pkg_reply *reply);
 void pkg_ask_view(struct pkg *pkg);

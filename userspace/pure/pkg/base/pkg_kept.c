@@ -148,6 +148,16 @@ void pkg_kept_definitions_recall(struct pkg *pkg, const struct pkg_kept *kept)
 	}
 }
 
+/* A command that this node has carried out alone in a tie is not in the record yet. */
+static void switch_follow(const struct pkg_solo *solo, struct pkg_record *record)
+{
+	if (solo->held)
+		record->held |= PKG_HELD_HALTED;
+	if (solo->enabled)
+		record->held = PKG_HELD_NO;
+	record->auto_run = solo->enabled || (record->auto_run && !solo->held);
+}
+
 size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept)
 {
 	u8 *file = (u8 *)&kept->file;
@@ -158,18 +168,20 @@ size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept)
 	kept->stamp = (struct pkg_stamp){ pkg->view.epoch, pkg->told };
 	kept->count = 0;
 	for (u16 n = 0; n < pkg->slot_count; n++) {
-		const struct pkg_record *record = &pkg->slot[n].record;
+		struct pkg_record record = pkg->slot[n].record;
 		struct pkg_saved *saved = &kept->file.record[kept->count];
-		u16 primary = pkg_kept_primary(pkg, pkg->slot[n].index, record);
+		u16 index = pkg->slot[n].index, primary = pkg_kept_primary(pkg, index, &record);
 
-		if (!pkg->slot[n].known || (!pkg_kept_wanted(record) && !primary))
+		if (index != PKG_NOBODY)
+			switch_follow(&pkg->settings[index].local.solo, &record);
+		if (!pkg->slot[n].known || (!pkg_kept_wanted(&record) && !primary))
 			continue;
 		kept->count++;
 		memset(saved, 0, sizeof(*saved));
-		if (record->detached)
-			pkg_record_encode(record, saved->byte);
+		if (record.detached)
+			pkg_record_encode(&record, saved->byte);
 		else
-			save_halted(record, primary, saved);
+			save_halted(&record, primary, saved);
 	}
 	definitions_save(pkg, kept);
 	size = (kept->count + 1U) * sizeof(struct pkg_saved);

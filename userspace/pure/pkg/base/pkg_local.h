@@ -60,11 +60,11 @@ struct pkg_rules {
  * struct pkg_solo - what this node has done with its own package in a blocked tie; see pkg_solo.h
  * @active: the package is halting, down or starting, for @why and @fact
  * @halts: its halt is due or under way
- * @held: a command has halted it; @untold: the coordinator has yet to be asked for that
+ * @held, @enabled, @restart: by the last command; @untold: the coordinator has yet to be asked
  * @failed: it has failed since its last start began, and is not tried before @retry_ns
  */
 struct pkg_solo {
-	bool active, halts, held, untold, failed;
+	bool active, halts, held, enabled, restart, untold, failed;
 	u8 retries;
 	enum pkg_state shown;		/* with the last PKG_CHANGED */
 	enum pkg_reason why;

@@ -64,7 +64,8 @@ static bool needs_one_of(const struct pkg *pkg, u16 package, const u8 *slots)
 static bool party_find(const struct pkg *pkg, u16 first, u8 slots[PKG_SLOT_BYTES])
 {
 	if (!pkg->solo || pkg->withdraws || pkg->detach.stage ||
-	    !is_recorded_running(pkg, &pkg->slot[first]) || !needs_no_partner(pkg, &pkg->slot[first]))
+	    !is_recorded_running(pkg, &pkg->slot[first]) ||
+	    !needs_no_partner(pkg, &pkg->slot[first]))
 		return false;
 	memset(slots, 0, PKG_SLOT_BYTES);
 	pkg_bit_set(slots, first, true);
@@ -95,7 +96,7 @@ static void party_halt(struct pkg *pkg, u16 first, const u8 *slots)
 		if (!solo->active) {
 			solo->why = PKG_WHY_DEPENDENCY;
 			solo->fact = (struct pkg_fact){ .by = (u16)(pkg->slot[first].index + 1) };
-			solo->failed = false;
+			solo->failed = solo->restart = false;
 			solo->retry_ns = 0;
 			solo->shown = PKG_RUNNING;
 		}
@@ -173,8 +174,8 @@ static bool halt_settle(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local
 	return false;
 }
 
-/* The local half of a package that @package needs on this node, and that is down; or NULL. */
-static const struct pkg_local *predecessor_down(const struct pkg *pkg, u16 package)
+/* A package that @package needs on this node, and that is down; or PKG_NOBODY. */
+static u16 predecessor_down(const struct pkg *pkg, u16 package)
 {
 	pkg_for_each_edge(edge, &pkg->settings[package]) {
 		const struct pkg_local *local = &pkg->settings[edge->to].local;
@@ -183,16 +184,17 @@ static const struct pkg_local *predecessor_down(const struct pkg *pkg, u16 packa
 		if (is_met_only_here(pkg, edge) &&
 		    (!slot || slot->record.state != PKG_RUNNING || local->solo.active ||
 		     local->failure || local->phase != PKG_UP))
-			return local;
+			return edge->to;
 	}
-	return NULL;
+	return PKG_NOBODY;
 }
 
 bool pkg_solo_delays_start(const struct pkg *pkg, u16 package)
 {
-	const struct pkg_local *needed = predecessor_down(pkg, package);
+	u16 needed = predecessor_down(pkg, package);
 
-	return needed && (needed->solo.active || needed->failure);
+	return needed != PKG_NOBODY &&
+	       (pkg->settings[needed].local.solo.active || pkg->settings[needed].local.failure);
 }
 
 static bool may_start(const struct pkg *pkg, u16 package)
@@ -200,7 +202,7 @@ static bool may_start(const struct pkg *pkg, u16 package)
 	const struct pkg_local *local = &pkg->settings[package].local;
 
 	return pkg->assist_ready && !pkg->leaving && !local->unmet && !local->left &&
-	       !predecessor_down(pkg, package);
+	       predecessor_down(pkg, package) == PKG_NOBODY;
 }
 
 /* The node half reports a failure, so the coordinator halts the package and places it anew. */
@@ -208,9 +210,12 @@ static void hand_over(struct pkg *pkg, u16 package)
 {
 	struct pkg_local *local = &pkg->settings[package].local;
 
-	local->failure = local->solo.failed && local->solo.why != PKG_WHY_HALT_SCRIPT ?
-			 local->solo.why : predecessor_down(pkg, package) ? PKG_WHY_DEPENDENCY :
-			 PKG_WHY_NODE_LOST;
+	if (local->solo.failed && local->solo.why != PKG_WHY_HALT_SCRIPT)
+		local->failure = local->solo.why;
+	else if (predecessor_down(pkg, package) != PKG_NOBODY)
+		local->failure = PKG_WHY_DEPENDENCY;
+	else
+		local->failure = PKG_WHY_NODE_LOST;	/* it is no fault of the package */
 	if (local->solo.failed && !local->left)
 		local->fact = local->solo.fact;
 	local->solo.active = false;
@@ -219,11 +224,12 @@ static void hand_over(struct pkg *pkg, u16 package)
 
 static void start_settle(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local)
 {
-	const struct pkg_local *needed = predecessor_down(pkg, slot->index);
+	u16 needed = predecessor_down(pkg, slot->index);
 	struct pkg_solo *solo = &local->solo;
 
 	if (!pkg->solo && (solo->failed || !may_start(pkg, slot->index))) {
-		if (solo->failed || !needed || !needed->solo.active)
+		if (solo->failed || needed == PKG_NOBODY ||
+		    !pkg->settings[needed].local.solo.active)
 			hand_over(pkg, slot->index);
 	} else if (pkg->now_ns < solo->retry_ns) {
 		pkg_wake(pkg, solo->retry_ns);
@@ -274,25 +280,33 @@ void pkg_solo_review(struct pkg *pkg, u16 n)
 
 	if (solo->untold && !pkg->solo && pkg_admin_room(pkg)) {
 		solo->untold = false;
-		pkg_ask_halt(pkg, slot->index);
+		pkg_ask_silently(pkg, solo->enabled ? PKG_OP_ENABLE : PKG_OP_HALT, slot->index);
 	}
 	if (!is_recorded_running(pkg, slot) || (!solo->active && !pkg->solo))
-		*solo = (struct pkg_solo){ .untold = solo->untold };
+		*solo = (struct pkg_solo){ .untold = solo->untold,
+					   .enabled = solo->untold && solo->enabled };
 }
 
 /* ---- requests ---- */
 
-u32 pkg_solo_ops(const struct pkg *pkg, u16 package)
+bool pkg_solo_commands(const struct pkg *pkg, u16 package)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
 	u8 slots[PKG_SLOT_BYTES];
 
-	if (settings->multi || settings->slot == PKG_NOBODY ||
-	    !party_find(pkg, settings->slot, slots))
-		return 0;
-	/* AUTO_RUN can only get back the value of the record. */
-	return 1U << PKG_OP_RUN | 1U << PKG_OP_HALT | 1U << PKG_OP_MOVE |
-	       (u32)pkg->slot[settings->slot].record.auto_run << PKG_OP_ENABLE;
+	return !settings->multi && settings->slot != PKG_NOBODY &&
+	       party_find(pkg, settings->slot, slots);
+}
+
+/* Notes what @op does to AUTO_RUN. That is saved, and asked of the coordinator later. */
+static void switch_take(struct pkg *pkg, u16 package, enum pkg_op op)
+{
+	struct pkg_solo *solo = &pkg->settings[package].local.solo;
+
+	solo->held = op == PKG_OP_HALT;
+	solo->enabled = !solo->held && (solo->enabled || op == PKG_OP_ENABLE);
+	solo->untold = solo->held || solo->enabled;
+	pkg->detach.changes++;
 }
 
 static void ask_take(struct pkg *pkg, struct pkg_ask *ask)
@@ -310,13 +324,14 @@ static void ask_take(struct pkg *pkg, struct pkg_ask *ask)
 		return pkg_ask_over(ask, PKG_E_RUNNING);
 	if (op == PKG_OP_MOVE && solo->held)
 		return pkg_ask_over(ask, PKG_E_NOT_RUNNING);
+	switch_take(pkg, ask->package, op);
 	if (op == PKG_OP_ENABLE && !solo->active)
 		return pkg_ask_over(ask, PKG_DONE);
 	party_find(pkg, n, ask->move.slots);
 	if (op == PKG_OP_HALT || op == PKG_OP_MOVE)
 		party_halt(pkg, n, ask->move.slots);
 	local->halt_over &= !local->left;
-	solo->held = solo->untold = op == PKG_OP_HALT;
+	solo->restart = op == PKG_OP_MOVE;
 	solo->why = PKG_WHY_ADMIN;
 	solo->fact = (struct pkg_fact){ 0 };
 	solo->failed = false;
@@ -337,7 +352,6 @@ static bool is_busy(const struct pkg_local *local)
 static enum pkg_result result_of(const struct pkg *pkg, struct pkg_ask *ask, u16 index)
 {
 	const struct pkg_local *local = &pkg->settings[index].local;
-	const struct pkg_local *needed = predecessor_down(pkg, index);
 	bool own = index == ask->package;
 
 	ask->about = index;
@@ -353,13 +367,10 @@ static enum pkg_result result_of(const struct pkg *pkg, struct pkg_ask *ask, u16
 		return own ? PKG_E_CANCELLED : PKG_DONE;
 	if (local->solo.failed)
 		return PKG_E_RUN_FAILED;
-	if (!own && needed)
-		return PKG_DONE;
-	if (!needed)
+	ask->other = predecessor_down(pkg, index);
+	if (ask->other == PKG_NOBODY)
 		return PKG_E_NOT_RESTARTED;
-	for (ask->other = 0; &pkg->settings[ask->other].local != needed; )
-		ask->other++;
-	return PKG_E_DEPENDENCY;
+	return own ? PKG_E_DEPENDENCY : PKG_DONE;
 }
 
 static void ask_watch(struct pkg *pkg, struct pkg_ask *ask)
@@ -392,8 +403,8 @@ bool pkg_solo_ask(struct pkg *pkg, struct pkg_ask *ask)
 		ask_watch(pkg, ask);
 	else if (pkg->solo && ask->package != PKG_NOBODY &&
 		 (!request->node || request->node == pkg->self) &&
-		 pkg_solo_covers(pkg_solo_ops(pkg, ask->package), request->op, &request->manual,
-				 ask->move.all.count))
+		 pkg_solo_covers(request->op, &request->manual, ask->move.all.count) &&
+		 pkg_solo_commands(pkg, ask->package))
 		ask_take(pkg, ask);
 	return ask->solo;
 }
@@ -402,8 +413,12 @@ bool pkg_solo_status(const struct pkg *pkg, u16 package, struct pkg_status *stat
 {
 	const struct pkg_local *local = &pkg->settings[package].local;
 	const struct pkg_solo *solo = &local->solo;
+	u16 needed = solo->active ? predecessor_down(pkg, package) : PKG_NOBODY;
 
-	if (!solo->why || status->state != PKG_RUNNING || status->node != pkg->self)
+	if (status->state != PKG_RUNNING || status->node != pkg->self)
+		return false;
+	status->auto_run = solo->enabled || (status->auto_run && !solo->held);
+	if (!solo->why)
 		return false;
 	status->why = solo->why;
 	status->fact = solo->fact;
@@ -411,7 +426,7 @@ bool pkg_solo_status(const struct pkg *pkg, u16 package, struct pkg_status *stat
 		return false;
 	status->state = state_of(local);
 	status->failing = 0;
-	status->auto_run &= !solo->held;
+	status->restart = solo->restart;
 	status->status = PKG_STATUS_DOWN;
 	if (status->state == PKG_HALTING) {
 		status->status = solo->failed ? PKG_STATUS_FAILING : PKG_STATUS_HALTING;
@@ -426,6 +441,9 @@ bool pkg_solo_status(const struct pkg *pkg, u16 package, struct pkg_status *stat
 		status->node = 0;
 		if (!solo->held && solo->retry_ns != NEVER)
 			status->status = PKG_STATUS_START_WAIT;
+		if (!solo->held && needed != PKG_NOBODY)
+			status->waits = (struct pkg_obstacle){ PKG_E_DEPENDENCY, pkg->self,
+							       needed };
 	} else {
 		status->status = PKG_STATUS_STARTING;
 	}

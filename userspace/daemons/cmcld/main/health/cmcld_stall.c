@@ -127,8 +127,8 @@ static bool is_done_alone(const struct cmcld_snapshot *snapshot,
 	if (request->op == CMCLD_OP_HOLD)
 		return snapshot->solo && holds_already(snapshot, &request->thing);
 	return package && (!request->node || request->node == snapshot->self) &&
-	       pkg_solo_covers(snapshot->solo_ops[package - conf->package],
-			       cmcld_request_package_op(request->op), &request->manual,
+	       snapshot->solo_commands[package - conf->package] &&
+	       pkg_solo_covers(cmcld_request_package_op(request->op), &request->manual,
 			       request->moves.count);
 }
 
@@ -229,7 +229,7 @@ json_t *cmcld_stall_of_package(const struct cmcld_snapshot *snapshot, int index,
 {
 	char text[CMCLD_STALL_TEXT];
 
-	if (snapshot->observed[index] && !snapshot->solo_ops[index] &&
+	if (snapshot->observed[index] && !snapshot->solo_commands[index] &&
 	    snapshot->package[index].status == PKG_STATUS_FAILING)
 		failure_tell(snapshot, json);
 	if (snapshot->observed[index] || (!snapshot->stalled && !snapshot->overdue))

@@ -117,7 +117,9 @@ u16 cmcld_kept_lacking(struct cmcld *cmcld)
 	for (u16 i = 0; view && i < view->count; i++) {
 		u16 node = view->member[i].id;
 
-		if (node == cmcld->self || cmcld->kept->confirmed[node] == cmcld->kept->digest)
+		/* The silent partner of a tie cannot answer. */
+		if (node == cmcld->self || cmcld->kept->confirmed[node] == cmcld->kept->digest ||
+		    node == member_power_awaits(cmcld_member_library(cmcld)))
 			continue;
 		send_digest(cmcld, node, 0);
 		lacking = node;

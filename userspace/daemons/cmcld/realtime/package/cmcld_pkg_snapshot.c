@@ -41,7 +41,7 @@ void cmcld_pkg_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapsh
 		pkg_status_get(pkg, i, &snapshot->package[i]);
 		snapshot->observed[i] = tie_is_open &&
 					pkg_run_observe(pkg, i, &snapshot->package[i]);
-		snapshot->solo_ops[i] = (u8)pkg_solo_ops(pkg, i);
+		snapshot->solo_commands[i] = pkg_solo_commands(pkg, i);
 		if (package->type == CONF_FAILOVER)
 			continue;
 		core_assert(count + package->node_count <= CONF_INSTANCES_MAX);
