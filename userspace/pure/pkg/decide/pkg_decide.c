@@ -369,6 +369,8 @@ static bool owner_gone(struct pkg *pkg, u16 n, struct pkg_record *next)
 	}
 	if (pkg_writes_delay_release(pkg, slot, next))
 		return false;
+	/* A node that had refused the package before this run is asked again at once. */
+	slot->avoid_until_ns = 0;
 	pkg_reset_gone(pkg, n, next);
 	pkg_recovery_gone(next);
 	lost.by = pkg_reset_by(pkg, next->incarnation);
