@@ -23,6 +23,8 @@ static struct conf *conf;
 static struct core_view acts_on[SIM_NODES_MAX];
 /* The run that cmsrvassistd has prepared; 0: none. */
 static u32 prepared[SIM_NODES_MAX][CONF_PACKAGES_MAX];
+/* The number of the last start of each package. */
+static u64 starts[SIM_NODES_MAX][CONF_PACKAGES_MAX];
 static bool silent[SIM_NODES_MAX][CORE_NODE_ID_MAX + 1];
 
 static struct pkg *pkg_of(u32 node)
@@ -72,6 +74,9 @@ static void script_ends(struct sim_world *world, struct sim_event *event)
 {
 	struct pkg_event done = { .type = (enum pkg_event_type)event->arg[0] };
 
+	/* A start that a halt has ended does not outlast the beginning of the next one. */
+	if (done.type == PKG_START_DONE && event->arg[3] != starts[event->node][event->arg[1]])
+		return;
 	done.done.package = (u16)event->arg[1];
 	done.done.run = (u32)event->arg[2];
 	done.done.outcome = sim_move_outcome(world, event->node, pkg_of(event->node), &done);
@@ -103,7 +108,8 @@ static void script(struct sim_world *world, u32 node, const struct pkg_action *a
 	struct sim_event event = {
 		.fn = script_ends, .node = node, .boot = n->boot, .life = n->user.life,
 		.arg = { action->type == PKG_START ? PKG_START_DONE : PKG_HALT_DONE,
-			 action->package, action->run },
+			 action->package, action->run,
+			 starts[node][action->package] += action->type == PKG_START },
 	};
 
 	world->mix.ordered += world->params.placement && action->type == PKG_START &&
