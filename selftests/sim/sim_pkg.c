@@ -93,11 +93,16 @@ static void script_ends(struct sim_world *world, struct sim_event *event)
 	sim_pkg_give(world, event->node, &done);
 }
 
-/* The nodes whose successors can be told, a bit each. A halt in a tie reaches no partner. */
-static u32 nodes_in_reach(u32 node, u16 package)
+/*
+ * The nodes whose successors a halt concerns, a bit each. In a tie it cannot wait for the partner,
+ * and after a takeover their successors use another run.
+ */
+static u32 nodes_in_reach(const struct sim_world *world, u32 node, u16 package)
 {
 	struct pkg_status status;
 
+	if (sim_gates_block(world, node) && !check_may_resume(world, node))
+		return 1U << node;
 	pkg_status_on(pkg_of(node), package, (u16)(node + 1), &status);
 	return core_view_by_power(&acts_on[node]) && status.state == PKG_RUNNING ? 1U << node : ~0U;
 }
@@ -117,7 +122,7 @@ static void script(struct sim_world *world, u32 node, const struct pkg_action *a
 	sim_mix_tally(world, node, action);
 	if (world->params.placement)
 		check_placement_script(world, node, action->package, action->type == PKG_START,
-				       nodes_in_reach(node, action->package));
+				       nodes_in_reach(world, node, action->package));
 	if (world->params.recovery)
 		check_recovery_script(world, node, pkg_of(node), action);
 	if (world->params.replicas)
