@@ -173,7 +173,32 @@ static void takeover_is_cut_short(void **unused)
 	lose("23", 1);
 	now_us += S;
 	black_out(0);
-	all_tell("node_lost;cluster_down p:cluster_down:77;");
+	all_tell("node_lost p:down:77;cluster_down;");
+}
+
+static void failed_halt_stays_in_its_incident(void **unused)
+{
+	json_auto_t *before = NULL;
+	const json_t *all;
+
+	state("123", "p", 1, "halting owner=n1 auto_run=1", PKG_WHY_SERVICE);
+	state("123", "p", 1, "halt_aborted owner=n1 auto_run=1", PKG_WHY_HALT_SCRIPT);
+	before = ids_of(1);
+	now_us += 600 * S;
+	black_out(0);
+	all_tell("service_failed p:halt_failed:675;cluster_down;");
+	all = incidents_of(1, 0);
+	assert_non_null(json_object_get(before, base_json_text(json_array_get(all, 0), "id")));
+	assert_int_equal(seconds(json_array_get(all, 1), "begin_us") -
+			 seconds(json_array_get(all, 0), "begin_us"), 600);
+	assert_int_equal(downtime("p", "unplanned_us"), 675);
+}
+
+static void move_is_cut_short(void **unused)
+{
+	state("123", "p", 1, "halting owner=n1 target=n2", PKG_WHY_ADMIN);
+	black_out(0);
+	all_tell("cluster_down p:cluster_down:75;");
 }
 
 static void runs_repeat_after_a_restart(void **unused)
@@ -426,6 +451,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(absent_node_catches_up), TEST(all_nodes_go_down), TEST(takeover_is_cut_short),
+		TEST(failed_halt_stays_in_its_incident), TEST(move_is_cut_short),
 		TEST(runs_repeat_after_a_restart), TEST(moves_fail),
 		TEST(failed_start_ends_planned_downtime), TEST(service_dies_while_frozen),
 		TEST(one_instance_is_enough), TEST(detached_package_is_not_down),

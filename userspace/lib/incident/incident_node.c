@@ -214,7 +214,9 @@ static void unit_black_out(struct fold *fold, struct unit *unit, struct incident
 	struct outage *outage;
 
 	if (in_transit(unit)) {
-		incident_outage_move(unit->open, incident);
+		/* As in transit_lose(), the outage of an earlier failure stays in its incident. */
+		if (incident_planned(unit->open->incident))
+			incident_outage_move(unit->open, incident);
 	} else if (unit_runs(unit) || fact_has(unit->last, "state", "starting")) {
 		outage = incident_outage_open(fold, unit, incident,
 					      down.era ? down : incident->away);
