@@ -66,6 +66,38 @@ static void browsers(void **state)
 	}
 }
 
+/* A browser's window gets a page. It is asked for a password only at first, or on request. */
+static void signing_in_and_out(void **state)
+{
+	static const struct {
+		const char *path, *purpose, *scheme;
+		enum { NONE, WRONG, RIGHT } token;
+	} cases[] = {
+		{ "/", "document", "Basic", NONE }, { "/", "document", "Bearer", WRONG },
+		{ "/?ask", "document", "Basic", WRONG }, { "/v1/me", "empty", "Bearer", NONE },
+		{ "/sign-out", "empty", "Bearer", RIGHT },
+		{ "/sign-out", "document", "Bearer", NONE },
+		{ "/sign-out?ask", "document", "Basic", RIGHT },
+	};
+	char token[TOKEN_TEXT_SIZE], error[TOKEN_ERROR_MAX], header[300], challenge[40];
+
+	assert_int_equal(token_add(in_top(TOKEN_FILE), "ann", token, error), 0);
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		struct http http;
+
+		snprintf(header, sizeof(header), "Sec-Fetch-Dest: %s\r\n%s: Bearer %s\r\n",
+			 cases[i].purpose, cases[i].token == NONE ? "X-Other" : "Authorization",
+			 cases[i].token == RIGHT ? token : "wrong");
+		snprintf(challenge, sizeof(challenge), "WWW-Authenticate: %s ", cases[i].scheme);
+		assert_int_equal(tls_ask("GET", cases[i].path, header, &http), 0);
+		assert_int_equal(http.status, 401);
+		assert_non_null(strstr(http.text, challenge));
+		assert_int_equal(!strstr(http.text, "text/html"),
+				 !strcmp(cases[i].purpose, "empty"));
+		http_end(&http);
+	}
+}
+
 /* Without a token each is refused, and how tells whether the name is known. */
 static void names_of_the_certificate(void **state)
 {
@@ -108,6 +140,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(tokens, setup),
 		cmocka_unit_test_setup(browsers, setup),
+		cmocka_unit_test_setup(signing_in_and_out, setup),
 		cmocka_unit_test_setup(names_of_the_certificate, setup),
 		cmocka_unit_test_setup(files_that_others_may_read, setup),
 	};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Answers, and what all of them have in common. */
 #include "cmomd_http.h"
+#include "cmomd_sign.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -127,8 +128,7 @@ void omd_reply_error(struct omd_call *call, int status, int code, const char *re
 	if (!response)
 		response = out_of_memory();
 	if (status == 401)
-		MHD_add_response_header(response, "WWW-Authenticate",
-					"Basic realm=\"tocsin\", charset=\"UTF-8\"");
+		MHD_add_response_header(response, "WWW-Authenticate", omd_sign_challenge(call));
 	if (status == 405)
 		MHD_add_response_header(response, "Allow", remedy ? remedy : "GET, HEAD");
 	omd_reply(call, status, response);

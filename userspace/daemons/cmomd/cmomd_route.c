@@ -6,6 +6,7 @@
 #include "cmomd_page.h"
 #include "cmomd_query.h"
 #include "cmomd_role.h"
+#include "cmomd_sign.h"
 #include "cmomd_who.h"
 
 #include <stdlib.h>
@@ -44,12 +45,6 @@ static bool is_too_long(const char *length)
 	return length && base_str_u64(length, 0, OMD_BODY_MAX, &size);
 }
 
-static void no_token(struct omd_call *call)
-{
-	omd_reply_error(call, 401, EACCES, "cmom token add USER, as root on a node, makes one",
-			"a user name and a token are required");
-}
-
 bool omd_admit(struct omd_call *call)
 {
 	if (!is_get(call) && strcmp(call->method, "POST"))
@@ -60,8 +55,8 @@ bool omd_admit(struct omd_call *call)
 	else if (!omd_who_host(call))
 		omd_reply_error(call, 421, EACCES, "start cmomd with --name NAME",
 				"this host is not known by the name %.100s", header(call, "Host"));
-	else if (!omd_who_authenticate(call))
-		no_token(call);
+	else if (omd_sign_is_out(call) || !omd_who_authenticate(call))
+		omd_sign_refuse(call);
 	else if (is_get(call))
 		return true;
 	else if (!is_json(header(call, "Content-Type")))
@@ -169,7 +164,7 @@ void omd_route(struct omd_call *call)
 
 	/* The token may have been removed while the body was on its way. */
 	if (!is_get(call) && !omd_who_authenticate(call))
-		no_token(call);
+		omd_sign_refuse(call);
 	else if (omd_who_is_root(call) || !omd_role_by_name(call->omd))
 		handle(call);
 	else

@@ -234,6 +234,7 @@ static void me_answer(struct omd_call *call)
 
 	session_token(call, token);
 	json_object_set_new(me, "token", utf8_string(token));
+	json_object_set_new(me, "signed_in", json_boolean(call->client->tcp));
 	omd_reply_json(call, 200, me);
 }
 
