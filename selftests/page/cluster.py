@@ -50,11 +50,12 @@ def event(ago_s, what, by="n1", **fields):
 
 
 def incident(name, headline, ago_s, length_s, *packages, planned=False):
-    """One of the record; it has ended."""
-    begin, length = int((time.time() - ago_s) * 1e6), int(length_s * 1e6)
+    """One of the record. Without a length it has not ended."""
+    begin, length = int((time.time() - ago_s) * 1e6), length_s and int(length_s * 1e6)
+    end = length and begin + length
     return {"id": name, "headline": headline, "planned": planned, "begin_us": begin,
-            "end_us": begin + length, "packages": [
-                {"name": one, "instance": None, "down_us": begin, "up_us": begin + length,
+            "end_us": end, "packages": [
+                {"name": one, "instance": None, "down_us": begin, "up_us": end,
                  "outage_us": length} for one in packages]}
 
 
@@ -163,6 +164,11 @@ class Cluster:
             raise Refused("no such operation", errno.EOPNOTSUPP)
         self.requests.append((op, args))
         self.free.wait()
+        for effect in self.effects:
+            if effect["action"] in ("start", "move"):
+                self.packages = [package(one["name"], effect["to"], run=one["run"] + 1)
+                                 if one["name"] == effect["package"] else one
+                                 for one in self.packages]
         return {"message": f"{args.get('package', 'it')} is done"}
 
     # ---- the others ----
@@ -214,7 +220,8 @@ class Cluster:
             return {}
         since_us = int(args["since"] * 1e6)
         return {"since_us": since_us, "until_us": int(time.time() * 1e6), "missing": [],
-                "incidents": [one for one in self.incidents if one["end_us"] >= since_us],
+                "incidents": [one for one in self.incidents
+                              if one["end_us"] is None or one["end_us"] >= since_us],
                 "downtime": self.downtime}
 
     def _is_up(self, name):

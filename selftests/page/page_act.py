@@ -69,7 +69,7 @@ def by_keyboard(stage):
     page.type("db")
     page.press("Enter")
     page.until_text("#action-preview", "Done")
-    assert requests == [("movepkg", {"package": "db"})], requests
+    assert requests == [("movepkg", {"package": "db", "node": "n3"})], requests
     page.press("Enter")
     page.until("the focus is back", lambda: "Move" in page.focused())
 

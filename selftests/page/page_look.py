@@ -66,6 +66,21 @@ def package_failed(stage):
     stage.headline_is("web is not running: <b>80</b> is in use (on n2).")
 
 
+def retried(stage):
+    """an outage counts from the last time that the package ran, whatever was retried"""
+    page, incidents = stage.browser, stage.cluster.incidents
+    stage.fail_web()
+    incidents.append(incident("again", "Package web could not start.", 27, None, "web"))
+    stage.cluster.events.append(event(27, "package-why", package="web", run=4, state="halted"))
+    stage.open()
+    page.until_text("#headline-age", "since", "(5 min)")
+    end_us = incidents[0]["begin_us"] + 319 * 10**6
+    for one in incidents:
+        one["packages"][0].update(up_us=end_us, outage_us=end_us - one["begin_us"])
+    stage.open()
+    page.until_text("#last-failure", "could not start. web was down for about 5 min 19 s.")
+
+
 def roles(stage):
     """replicas: the page and the metrics have each role, score and report"""
     page = stage.browser
@@ -173,6 +188,19 @@ def node_down(stage):
     stage.cluster.events.clear()
     stage.open()
     page.until_text("#fact-last", "not known: journals are missing")
+
+
+def rejoin(stage):
+    """the states that a joining node writes down are no events, but its own starts are"""
+    web = {"package": "web", "run": 2, "state": "running", "owner": "n2", "text": "service failed"}
+    stage.cluster.events += [
+        event(900, "package-why", "n2", **web), event(60, "takes-part", "n3"),
+        event(59, "package-why", "n3", **web),
+        event(58, "package-why", "n3", package="mail", run=1, state="starting", owner="n3"),
+        event(57, "package-why", "n3", package="mail", run=1, state="running", owner="n3")]
+    stage.open()
+    stage.browser.until_text("#event-list", "mail starts on n3", "mail runs on n3")
+    assert stage.browser.text("#event-list").count("web runs on n2") == 1
 
 
 def story(stage):
@@ -485,7 +513,7 @@ def contrast(_stage):
             assert ratio >= 4.5, f"{name}: {text} on {ground}: {ratio:.1f}"
 
 
-TESTS = [healthy, package_failed, roles, several_nodes, versions, drills, node_down, story,
-         time_axis, migration,
+TESTS = [healthy, package_failed, retried, roles, several_nodes, versions, drills, node_down,
+         rejoin, story, time_axis, migration,
          starting, cmcld_down, no_member, connection_lost, text_stays_text, large, look_only,
          one_package, from_afar, hidden, contrast, warning_named, files, log]

@@ -3,7 +3,7 @@
 import os
 
 from lab.tap import Skip
-from cluster import event, package, power_off
+from cluster import event, incident, package, power_off
 from webdriver import BrowserError
 from world import OUT
 
@@ -103,6 +103,7 @@ class Stage:
             event(301, "package-why", "n2", package="web", run=3, state="starting", owner="n2"),
             event(300, "package-why", "n2", package="web", run=3, state="halted", owner="-",
                   text=why)]
+        self.cluster.incidents.insert(0, incident("web", "Package web failed.", 301, None, "web"))
         self.cluster.tell()
 
 

@@ -5,8 +5,10 @@
  */
 import { get, post } from "./api.js";
 import { icon, make, say } from "./dom.js";
+import { worst } from "./judge.js";
 import { data, doing, lookAgain } from "./live.js";
 import { actionOf } from "./problems.js";
+import { awaitStarts, startsOf } from "./result.js";
 import { span } from "./words.js";
 
 const WORDS = {
@@ -24,6 +26,8 @@ const WHERE = {
 
 const ui = {};
 let asked = null;		/* { kind, name, verb, node } */
+let opener = null;		/* the button that has opened the dialog */
+let starts = [];		/* of the preview: which package is to run where */
 let turn = 0;			/* answers for an earlier choice are dropped */
 let token = "";
 let state = "";			/* asking, ready, refused, working, done */
@@ -42,11 +46,24 @@ function path() {
 		.join("/");
 }
 
+function askedPackage() {
+	return asked.kind === "package" && data.packages.find((one) => one.name === asked.name);
+}
+
+/* The node that the cluster has chosen in the preview. By now it might choose another one. */
+function previewedNode() {
+	const p = askedPackage();
+	const start = starts.find((one) => one.package === asked.name);
+
+	return ["run", "move"].includes(asked.verb) && p && !p.instances && start && start.to;
+}
+
 function body(isPreview) {
 	const out = { preview: isPreview };
+	const node = asked.node || ui.node.value || (!isPreview && previewedNode());
 
-	if (asked.kind === "package" && (asked.node || ui.node.value))
-		out.node = asked.node || ui.node.value;
+	if (asked.kind === "package" && node)
+		out.node = node;
 	if (FORCED[`${asked.kind} ${asked.verb}`])
 		out.force = true;
 	return out;
@@ -109,7 +126,8 @@ function showPreview(answer) {
 	say(ui.ask, `Type ${wanted()} to confirm`);
 }
 
-async function preview() {
+/* @takesFocus: false while the user goes through the list of nodes */
+async function preview(takesFocus) {
 	const mine = ++turn;
 
 	ui.confirm.hidden = true;
@@ -122,16 +140,17 @@ async function preview() {
 		if (mine !== turn)
 			return;
 		token = me.token;
+		starts = startsOf(answer.effects, asked);
 		showPreview(answer);
 		enter("ready");
-		(ui.confirm.hidden ? ui.do : ui.name).focus();
 	} catch (error) {
 		if (mine !== turn)
 			return;
 		tellError(error);
 		enter("refused");
-		ui.close.focus();
 	}
+	if (takesFocus)
+		(state === "refused" ? ui.close : ui.confirm.hidden ? ui.do : ui.name).focus();
 }
 
 /* ---- doing it ---- */
@@ -142,6 +161,16 @@ export function showProgress() {
 
 	if (state === "working")
 		say(ui.progress, `${span(Date.now() - beganMs)}${now ? `: ${asked.name} ${now}` : ""}`);
+}
+
+/* It is done only if the packages run as the preview has said. */
+function showResult(answer, deviations) {
+	const [first, ...rest] = deviations.map((one) => one.text);
+
+	tell(worst(deviations.map((one) => one.level)), make("b", {}, first ||
+		`Done: ${answer.message}`));
+	for (const text of [...rest, answer.note].filter(Boolean))
+		ui.preview.append(make("p", {}, text));
 }
 
 async function carryOut() {
@@ -155,12 +184,11 @@ async function carryOut() {
 	ui.close.focus();
 	try {
 		const answer = await post(path(), body(false), token);
+		const deviations = await awaitStarts(starts, () => mine === turn).catch((error) =>
+			[{ level: "unknown", text: `The result is not known: ${error.message}` }]);
 
-		if (mine === turn) {
-			tell("good", make("b", {}, `Done: ${answer.message}`));
-			if (answer.note)
-				ui.preview.append(make("p", {}, answer.note));
-		}
+		if (mine === turn)
+			showResult(answer, deviations);
 	} catch (error) {
 		if (mine === turn)
 			tellError(error);
@@ -173,26 +201,39 @@ async function carryOut() {
 /* ---- the dialog ---- */
 
 function nodeChoice() {
-	const p = asked.kind === "package" && data.packages.find((one) => one.name === asked.name);
+	const p = askedPackage();
 	const words = !asked.node && WHERE[asked.verb];
 	const up = new Set(data.nodes.filter((node) => node.status === "up" && !node.standby)
 		.map((node) => node.name));
-	const nodes = !p || !words ? [] : (p.nodes || []).filter((node) => asked.verb === "enable" ||
-		asked.verb === "disable" || (up.has(node.name) && node.name !== p.node));
+	/* A halted instance has no switching either, and can be run. */
+	const isDisabled = (node) => p.instances ? node.on_purpose : node.switching === false;
+	const fits = (node) => asked.verb === "enable" || (!isDisabled(node) &&
+		(asked.verb === "disable" || (up.has(node.name) && node.name !== p.node)));
+	const nodes = !p || !words ? [] : (p.nodes || []).filter(fits);
 
 	ui.where.hidden = !nodes.length;
 	ui.node.replaceChildren(make("option", { value: "" }, words || ""),
 		...nodes.map((node) => make("option", { value: node.name }, node.name)));
 }
 
-function open(action) {
+/* The button may be gone with the state that it was for. Then the nearest place takes the focus. */
+function returnFocus() {
+	const places = [opener, opener.closest("li > details")?.firstChild,
+		opener.closest("section")?.querySelector("h2[tabindex]"),
+		document.getElementById(asked.kind === "package" ? "packages-title" : "nodes-title")];
+
+	places.find((one) => one && one.getClientRects().length).focus();
+}
+
+function open(action, button) {
 	asked = action;
+	opener = button;
 	say(ui.title, title() + "?");
 	say(ui.do, title());
 	ui.name.value = "";
 	nodeChoice();
 	ui.dialog.showModal();
-	preview();
+	preview(true);
 }
 
 /* Only who may do it sees it (style.css); the cluster asks again in any case. */
@@ -208,7 +249,7 @@ export function allow(button) {
 export function actionButton(action, short) {
 	const { kind, name, verb } = action;
 	const button = make("button", { type: "button", "data-kind": kind, "data-name": name,
-		"data-verb": verb, click: () => open(action) }, WORDS[verb],
+		"data-verb": verb, click: () => open(action, button) }, WORDS[verb],
 	make("span", { class: short ? "unseen" : null }, " " + objectText(action)), "…");
 
 	allow(button);
@@ -235,7 +276,7 @@ export function prepareActions() {
 		ui[part] = document.getElementById(`action-${part}`);
 	ui.dialog = document.getElementById("action");
 	ui.name.addEventListener("input", () => enter(state));
-	ui.node.addEventListener("change", preview);
+	ui.node.addEventListener("change", () => preview(false));
 	ui.close.addEventListener("click", () => ui.dialog.close());
 	ui.form.addEventListener("submit", (event) => {
 		event.preventDefault();
@@ -243,9 +284,10 @@ export function prepareActions() {
 			carryOut();
 	});
 	ui.dialog.addEventListener("close", () => {
+		/* This event comes later than the closing: the dialog may be open again. */
+		if (ui.dialog.open)
+			return;
 		turn++;
-		/* The button that opened it may have gone with its problem. */
-		if (document.activeElement === document.body)
-			document.getElementById("packages-title").focus();
+		returnFocus();
 	});
 }

@@ -31,6 +31,9 @@ async function answerOf(response) {
 		throw new Refusal(`the answer (HTTP ${response.status}) makes no sense`,
 			"Is this the address of a node of the cluster?");
 	}
+	/* The token was removed. The server has a page that says so. */
+	if (response.status === 401)
+		location.replace(addressOf("/sign-out"));
 	if (!response.ok)
 		throw new Refusal(answer.error || `HTTP ${response.status}`, answer.remedy, answer.code);
 	return answer;
@@ -67,4 +70,15 @@ export async function post(path, body, token) {
 			"Look at the state before you try again.");
 	}
 	return answerOf(response);
+}
+
+/*
+ * Makes the browser forget the token, by a request that is always refused. Not every browser
+ * forgets it without asking for another one.
+ */
+export async function signOut() {
+	const ask = (path) => fetch(addressOf(path), { cache: "no-store" });
+
+	await ask("/sign-out");
+	location.replace(addressOf((await ask("/v1/me")).ok ? "/sign-out?ask" : "/sign-out"));
 }

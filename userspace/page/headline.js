@@ -4,13 +4,24 @@ import { isMigrating, nodeState, packageState, placesOf, worst } from "./judge.j
 import { isOutage, levelOf, titleOf } from "./problems.js";
 import { names } from "./words.js";
 
-/* When it came into the state that it is in, in ms; 0: not in the events that are known. */
-export function packageSince(lines, p) {
-	const last = lines.find((line) => line.what === "package-why" &&
-		line.fields.package === p.name);
-	const state = p.state === "failed" ? "halted" : p.state;
+/*
+ * When a package that is down last ran, in ms; 0: not in the record of incidents. A start that has
+ * failed since then may have an outage of its own, and each instance has.
+ */
+export function packageSince(record, p) {
+	const open = (record ? record.incidents : []).flatMap((one) => one.packages)
+		.filter((one) => one.name === p.name && one.up_us === null && !one.removed_us);
 
-	return last && last.fields.state === state ? last.ms : 0;
+	return Math.max(0, ...open.map((one) => wholeOutage(record, one).down_us)) / 1000;
+}
+
+/* Of the outages in @record that end together with @part, the one that began first. */
+export function wholeOutage(record, part) {
+	const isSame = (one) => ["name", "instance", "up_us", "removed_us"]
+		.every((field) => one[field] === part[field]);
+
+	return record.incidents.flatMap((one) => one.packages).filter(isSame)
+		.reduce((first, one) => one.down_us < first.down_us ? one : first, part);
 }
 
 export function nodeSince(lines, name) {
@@ -29,7 +40,7 @@ function outage(down, data) {
 		return { isOutage: true, text: `${down.length} of ${data.packages.length} packages are ` +
 			`not running: ${names(down.map((p) => p.name))}.` +
 			(failed ? ` ${failed.object}: ${failed.error}.` : "") };
-	return { isOutage: true, about: down[0].name, sinceMs: packageSince(data.lines, down[0]),
+	return { isOutage: true, about: down[0].name, sinceMs: packageSince(data.record, down[0]),
 		text: titleOf(problems[0]) + (failed ? `: ${failed.error}.` : ".") };
 }
 

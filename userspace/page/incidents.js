@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The record of incidents: a time axis with each package's downtime, and a list. */
 import { icon, make, say } from "./dom.js";
+import { wholeOutage } from "./headline.js";
 import { chooseIncident, choosePeriod, data } from "./live.js";
 import { longList } from "./rows.js";
 import { clock, names, plural, shortSpan } from "./words.js";
@@ -34,12 +35,13 @@ function outageText(one) {
 		`about ${lengthText(one.outage_us)}`);
 }
 
-/* Whole packages come before single instances. */
-function outagesText(incident) {
+/* Whole packages come before single instances. With @record, each counts from when it last ran. */
+function outagesText(incident, record) {
 	const all = [...incident.packages].sort((a, b) => Boolean(a.instance) - Boolean(b.instance));
+	const text = (one) => outageText(record ? wholeOutage(record, one) : one);
 	const rest = new Set(all.slice(2).map((one) => one.name));
 
-	return !all.length ? "" : all.slice(0, 2).map(outageText).join("; ") +
+	return !all.length ? "" : all.slice(0, 2).map(text).join("; ") +
 		(all.length > 2 ? `; also affected: ${names([...rest])}.` : ".");
 }
 
@@ -151,7 +153,7 @@ function showLastFailure(record) {
 	if (!last)
 		return;
 	say(byId("last-failure-when"), `Last failure, at ${clock(last.begin_us / 1000)}:`);
-	say(byId("last-failure-text"), `${last.headline} ${outagesText(last)}`);
+	say(byId("last-failure-text"), `${last.headline} ${outagesText(last, record)}`);
 	byId("last-failure-tell").onclick = () => tell(last.id);
 }
 

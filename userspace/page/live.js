@@ -134,9 +134,12 @@ async function poll() {
 	try {
 		await pollOnce();
 	} catch (error) {
-		if (mine === visit)
-			Object.assign(link, { error: error.message, silent: error instanceof Silence,
-				failures: link.failures + 1, asking: false });
+		if (mine !== visit)
+			return;
+		Object.assign(link, { error: error.message, silent: error instanceof Silence,
+			failures: link.failures + 1, asking: false });
+		/* A proxy may keep the stream open although its server is gone. */
+		reopenStream();
 	}
 	if (mine !== visit)
 		return;
@@ -175,8 +178,21 @@ function openStream() {
 		link.streaming = false;
 		later("poll", 200, poll);
 		if (stream.readyState === EventSource.CLOSED)
-			later("stream", POLL_MS, openStream);
+			reopenStream();
 	});
+}
+
+function closeStream() {
+	if (stream)
+		stream.close();
+	stream = null;
+	link.streaming = false;
+}
+
+/* Until the new stream has told the packages, each poll asks for them. */
+function reopenStream() {
+	closeStream();
+	later("stream", POLL_MS, openStream);
 }
 
 /* ---- what all nodes have to be asked for ---- */
@@ -286,10 +302,7 @@ function begin() {
 
 function end() {
 	visit++;
-	if (stream)
-		stream.close();
-	stream = null;
-	link.streaming = false;
+	closeStream();
 	for (const timer of Object.values(timers))
 		clearTimeout(timer);
 }

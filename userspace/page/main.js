@@ -2,7 +2,7 @@
 /* The page: data come in (live.js), each part shows what it is about. */
 import { allowActions, prepareActions, showProgress } from "./action.js";
 import { showAge } from "./age.js";
-import { get } from "./api.js";
+import { get, signOut } from "./api.js";
 import { make, say } from "./dom.js";
 import { configuration } from "./files.js";
 import { eventList, incidentStory } from "./history.js";
@@ -56,6 +56,7 @@ async function showMe() {
 
 		data.me = me;
 		allowActions();
+		document.getElementById("sign-out").hidden = !me.signed_in;
 		if (any)
 			say(element, `You are ${me.user}`);
 		else
@@ -66,6 +67,8 @@ async function showMe() {
 	}
 }
 
+document.getElementById("sign-out").addEventListener("click", () => signOut().catch(() =>
+	say(document.getElementById("me"), "No answer. To sign out, close the browser.")));
 prepareActions();
 showMe();
 start(drawSoon);

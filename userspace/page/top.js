@@ -60,7 +60,7 @@ function showAges(data, now) {
 	for (const row of byId("problems").children) {
 		const { id, object } = row.problem;
 		const p = isOutage(row.problem) && data.packages.find((one) => one.name === object);
-		const ms = p ? packageSince(data.lines, p) : id === "node_failed" || id === "node_halted" ?
+		const ms = p ? packageSince(data.record, p) : id === "node_failed" || id === "node_halted" ?
 			nodeSince(data.lines, object) : 0;
 
 		say(row.parts.since, ms ? ` since ${clock(ms, now)} (${span(now - ms)})` : "");

@@ -114,6 +114,29 @@ function lineKey(event) {
 		[event.node, event.time_us]]);
 }
 
+/*
+ * Finds the events that are no news. A node that joins first writes down the state in which it
+ * finds each package, with the reason of long ago. @events: newest first
+ */
+function statesFound(events) {
+	const found = new Set();
+	const known = new Map();
+
+	for (const event of [...events].reverse()) {
+		const { what, node, fields } = event;
+		const unit = `${fields.package}/${fields.instance}`;
+
+		if (what === "takes-part")
+			known.set(node, new Set());
+		if (what !== "package-why" || !known.has(node) || known.get(node).has(unit))
+			continue;
+		known.get(node).add(unit);
+		if (fields.state !== "starting" || fields.owner !== node)
+			found.add(event);
+	}
+	return found;
+}
+
 /**
  * For a time line: newest first, each once, only what has words.
  * @events: of /v1/event, newest first
@@ -121,6 +144,7 @@ function lineKey(event) {
 export function timeLine(events) {
 	const lines = [];
 	const open = new Map();
+	const old = statesFound(events);
 
 	for (const event of events) {
 		const words = EVENTS[event.what] && EVENTS[event.what](event.fields, event.node);
@@ -128,7 +152,7 @@ export function timeLine(events) {
 		const seen = { ms: event.time_us / 1000, node: event.node, words, fields: event.fields };
 		let line = open.get(key);
 
-		if (!words)
+		if (!words || old.has(event))
 			continue;
 		if (!line || line.ms - seen.ms > TOGETHER_MS) {
 			line = { key: `${key} ${event.time_us}`, what: event.what };
