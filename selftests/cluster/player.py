@@ -11,6 +11,7 @@ from lab.manual_package import made_manual
 
 import advice
 import book
+import browsing
 import cloud
 import commands
 import database
@@ -64,6 +65,7 @@ class Player:
         self.uptime = uptime.Uptime(self)
         self.hearing = hearing.Hearing(self)
         self.recipe = recipes.Recipe(self)
+        self.browsing = browsing.Browsing(self)
         self.database = self.cloud = self.guest = None
         self.command_s = COMMAND_S
         self.demand_s = QUIET_S
@@ -85,7 +87,7 @@ class Player:
             else:
                 verb, *words = line.split(" ")
                 name = "step_" + verb.replace("-", "_")
-                owners = (self, self.uptime, self.hearing, self.recipe)
+                owners = (self, self.uptime, self.hearing, self.recipe, self.browsing)
                 getattr(next((o for o in owners if hasattr(o, name)), self.faults), name)(*words)
         self.reap()
         self.judge.always()

@@ -94,6 +94,7 @@ def _play(machines, job):
             play.database.close()
         if play.cloud:
             play.cloud.close()
+        play.browsing.close()
         machines.stop()
         play.recipe.close()
         outcome.waits = play.recipe.waits
