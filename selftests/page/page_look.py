@@ -56,7 +56,7 @@ def package_failed(stage):
     stage.fail_web()
     stage.headline_is("web is not running.")
     page.until_text("#headline-age", "since", "(5 min)")
-    page.until_text("#problems", "run script failed (exit 1)", "What to do", "web.log",
+    page.until_text("#problems", "run script failed (exit 1)", "What to do", "tocsin logs web",
                     "cmmodpkg -e web")
     # What is wrong comes first.
     page.until_text("#package-list li", "failed", "web", "on no node")

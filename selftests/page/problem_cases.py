@@ -262,6 +262,11 @@ def kernel_lacks_module(cluster):
 
 
 @case(YES)
+def unit_stopped(cluster):
+    upkeep(cluster, stopped_units=["tocsin-alert.socket"])
+
+
+@case(YES)
 def module_not_loaded(cluster):
     upkeep(cluster, module_error="Module tocsin not found")
 
@@ -412,7 +417,12 @@ def package_halted(cluster):
 
 @case(YES)
 def package_maintenance(cluster):
-    web(cluster, state="maintenance", maintenance=True)
+    web(cluster, state="maintenance", maintenance=True, auto_run=False)
+
+
+@case(STUCK)
+def maintenance_fault(cluster):
+    web(cluster, "n1", state="maintenance", maintenance=True)["services"][0]["status"] = "down"
 
 
 @case(YES)
@@ -467,6 +477,11 @@ def replica_critical(cluster):
 @case(YES)
 def service_restarting(cluster):
     web(cluster, "n1", status="restarting")["services"][0]["status"] = "restarting"
+
+
+@case(YES)
+def job_failed(cluster):
+    cluster.upkeep["n1"] = {"failed_jobs": [{"package": "web", "name": "backup.service"}]}
 
 
 @case(YES)

@@ -50,8 +50,10 @@ static void failures_wait_for_the_end_of_maintenance(void **state)
 	service_exit(1, 0, 0);
 	world_run(LONG_NS);
 	assert_int_equal(w.node[1].restarts[0], 0);
+	assert_int_equal(status_at(2, 0).failing, 1);
 	assert_int_equal(maintenance(false), PKG_DONE);
 	assert_int_equal(w.node[1].restarts[0], 1);
+	assert_int_equal(status_at(2, 0).failing, 0);
 	assert_int_equal(status(0).restarts[0], 0);
 
 	assert_int_equal(maintenance(true), PKG_DONE);

@@ -142,6 +142,9 @@ void service_unready_set(struct service *service, bool unready);
 bool service_recheck_follows(const struct service *service);
 /* The same for any mark beside the note. */
 void service_mark_set(const struct service *service, const char *suffix, bool set);
+enum service_check { SERVICE_CHECK_PROBE = 1, SERVICE_CHECK_MONITOR = 2 };
+/* Note for the status whether the last of these @checks has failed. */
+void service_unwell_set(const struct service *service, unsigned int checks, bool failed);
 /* Is the package's storage away, or has it only just returned? Waits for a check of it. */
 bool service_storage_is_away(const struct service *service);
 

@@ -96,7 +96,10 @@ static void watch_with_probe(struct service *service)
 	char why[120];
 
 	while (service->type->watch(service, probe_due_ns(service))) {
-		if (service_probe(service, why, sizeof(why))) {
+		bool passed = service_probe(service, why, sizeof(why));
+
+		service_unwell_set(service, SERVICE_CHECK_PROBE, !passed);
+		if (passed) {
 			failures = 0;
 			marks_clear(service);
 			service->restarted_ns = 0;
@@ -145,6 +148,7 @@ void service_run(struct service *service)
 {
 	u64 end_ns = base_clock_ns() + service->start_ns;
 
+	service_unwell_set(service, SERVICE_CHECK_PROBE | SERVICE_CHECK_MONITOR, false);
 	if (service->type->start(service) && (!service->probe || await_probe(service, end_ns))) {
 		ready(service);
 		if (service->probe)

@@ -26,6 +26,10 @@
 #define ASSIST_COMING_SUFFIX	".coming"
 /* Beside a note, empty: the unit is restarted outside the cluster, and is not ready for clients. */
 #define ASSIST_UNREADY_SUFFIX	".unready"
+/* Beside a note, with the service's name: its last probe or monitor has failed. */
+#define ASSIST_UNWELL_SUFFIX	".unwell"
+/* Beside a note, with a unit on each line: the jobs whose last run has failed. */
+#define ASSIST_JOBS_SUFFIX	".jobs"
 /* Beside a note, empty: the agent is to be monitored now. The signal wakes its cmservice. */
 #define ASSIST_RECHECK_SUFFIX	".recheck"
 #define ASSIST_RECHECK_SIGNAL	SIGURG

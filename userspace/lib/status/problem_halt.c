@@ -2,8 +2,6 @@
 #include "problem_halt.h"
 #include "problem_error.h"
 
-#define LOG_THERE	"/var/log/tocsin/{object}.log (or its script_log_file) there"
-
 void problem_find_reset(const struct problem_search *search, const json_t *package,
 			const char *node)
 {
@@ -23,16 +21,16 @@ void problem_add_halt_failed(const struct problem_search *search, const json_t *
 	const char *remedy = NULL, *command = NULL;
 
 	if (repeats && base_json_flag(package, "untried")) {
-		remedy = "Read " LOG_THERE " and correct the package file, or a file that it "
+		remedy = "Read " PROBLEM_OUTPUT " and correct the package file, or a file that it "
 			 "names. Or take the change back with cmapplyconf --undo, or delete the "
 			 "package. Each ends this state once {node} sees nothing left.";
 		command = "cmwhy {object}";
 	} else if (repeats) {
-		remedy = "Read " LOG_THERE " and fix the cause. The cluster repeats the stop by "
-			 "itself.";
+		remedy = "Read " PROBLEM_OUTPUT " and fix the cause. The cluster repeats the stop "
+			 "by itself.";
 		command = "cmviewcl -v -p {object}";
 	} else if (json_object_get(package, "instances")) {
-		remedy = "Parts of it may still run on {node}. Read " LOG_THERE " and fix the "
+		remedy = "Parts of it may still run on {node}. Read " PROBLEM_OUTPUT " and fix the "
 			 "cause. Then halt it again. After that it stays down there until you "
 			 "enable it with cmmodpkg -e -n {node} {object}.";
 		command = "cmhaltpkg -n {node} {object}";

@@ -3,6 +3,7 @@
 #include "problem_frozen.h"
 #include "problem_gate.h"
 #include "problem_guest.h"
+#include "problem_observed.h"
 #include "problem_private.h"
 #include "problem_upkeep.h"
 #include "reports.h"
@@ -163,6 +164,7 @@ json_t *problem_list(const json_t *status, const json_t *reports)
 		problem_find_frozen(&search);
 		problem_find_packages(&search);
 		problem_find_guests(&search);
+		problem_find_observed(&search);
 		problem_find_cluster(&search);
 		problem_find_nodes(&search);
 		problem_find_standbys(&search);

@@ -157,6 +157,15 @@ static void find_own(const struct problem_search *search, const char *name, cons
 		problem_add(search, "low_space", name, .why = base_json_text(self, "low_space"));
 }
 
+static void find_stopped(const struct problem_search *search, const char *name)
+{
+	const json_t *unit, *report = reports_get(search->reports, name, "cmclconfd");
+	size_t at;
+
+	json_array_foreach(json_object_get(report, "stopped_units"), at, unit)
+		problem_add(search, "unit_stopped", name, json_string_value(unit));
+}
+
 /* ---- generic resources ---- */
 
 static void find_monitors(const struct problem_search *search, const json_t *node)
@@ -343,6 +352,7 @@ void problem_find_nodes(const struct problem_search *search)
 		if (!base_json_is(node, "state", "running"))
 			continue;
 		find_own(search, name_of(node), status);
+		find_stopped(search, name_of(node));
 		find_monitors(search, node);
 		find_interfaces(search, node);
 		find_ports(search, node, "interfaces");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Problems of packages. */
 #include "problem_address.h"
+#include "problem_chain.h"
 #include "problem_fence.h"
 #include "problem_halt.h"
 #include "problem_private.h"
@@ -13,6 +14,7 @@
 #include <conf/conf_resource.h>
 
 #define TEXT_MAX	1024
+#define END_MAINTENANCE	"cmmodpkg -m off {object}; cmmodpkg -e {object}"
 /* After a change of members the nodes first report what they are able to run. */
 #define SETTLE_NS	(5 * (json_int_t)BASE_NS_PER_S)
 
@@ -162,12 +164,57 @@ static const char *anchor_of(const struct problem_search *search, const json_t *
 	return NULL;
 }
 
+static void find_state(const struct problem_search *search, const json_t *package);
+
+/* Adds package_down with the command of the package @cause, without which it cannot start. */
+static void add_held_up(const struct problem_search *search, const json_t *package,
+			const json_t *cause, const char *why)
+{
+	json_auto_t *problems = json_array();
+	struct problem_search own = *search;
+	const json_t *first;
+	char remedy[TEXT_MAX];
+
+	own.list = problems;
+	find_state(&own, cause);
+	first = json_array_get(problems, 0);
+	base_str_print(remedy, sizeof(remedy), base_json_is(first, "id", "package_halted") ||
+		       base_json_is(first, "id", "package_maintenance") ? "Start %s first." :
+		       "It waits for %s; see the problem of that package.", name_of(cause));
+	problem_add(search, "package_down", name_of(package), .why = why, .remedy = remedy,
+		    .command = base_json_text(first, "command"));
+}
+
+/* Return: true if another package keeps it down, and that was added. */
+static bool find_first_cause(const struct problem_search *search, const json_t *package)
+{
+	const json_t *missing = problem_first_missing(search, package);
+	const json_t *holder = missing ? NULL : problem_capacity_holder(search, package);
+	char why[TEXT_MAX];
+
+	if (missing)
+		base_str_print(why, sizeof(why), "it needs %s, which %s", name_of(missing),
+			       base_json_is(missing, "cause", "administrator") &&
+			       base_json_is(missing, "state", "halted") &&
+			       base_json_is(missing, "status", "down") ?
+			       "an administrator has halted" : "does not run");
+	else if (holder)
+		base_str_print(why, sizeof(why), "it needs capacity that %s keeps, whose halt has "
+			       "failed", name_of(holder));
+	else
+		return false;
+	add_held_up(search, package, missing ?: holder, why);
+	return true;
+}
+
 static void add_down(const struct problem_search *search, const json_t *package)
 {
 	char why[TEXT_MAX], remedy[TEXT_MAX];
 	const char *anchor = anchor_of(search, package);
 	const struct problem_error error = problem_error_of(package, NULL);
 
+	if (find_first_cause(search, package))
+		return;
 	if (anchor)
 		base_str_print(remedy, sizeof(remedy), "It can start only where %s runs. Repair "
 			       "that node, or move %s with cmmovepkg. With a higher priority than "
@@ -220,6 +267,23 @@ static void find_halted(const struct problem_search *search, const json_t *packa
 			    .command = "cmruncl");
 	else
 		add_down(search, package);
+}
+
+/* The mode keeps a package down, but does not excuse that unless somebody has halted it. */
+static void find_maintenance(const struct problem_search *search, const json_t *package)
+{
+	const struct problem_error error = problem_error_of(package, NULL);
+	bool down = base_json_is(package, "status", "down");
+
+	if (down && (base_json_flag(package, "auto_run") || !is_orderly(package)) &&
+	    !(is_cluster_halt(package) && any_changes(search)))
+		problem_add(search, "package_down", name_of(package), .error = error.text,
+			    .why = base_json_text(package, "why"), .command = END_MAINTENANCE,
+			    .remedy = "Nothing starts it in maintenance mode. End the mode, or "
+				      "keep it down on purpose with cmhaltpkg {object}.");
+	problem_add(search, "package_maintenance", name_of(package),
+		    .remedy = down ? "When the work is done, end the mode and enable it." : NULL,
+		    .command = down ? END_MAINTENANCE : NULL);
 }
 
 static void find_instances(const struct problem_search *search, const json_t *package)
@@ -490,7 +554,7 @@ static void find_state(const struct problem_search *search, const json_t *packag
 			    .remedy = removed ? "Its node was removed. Give the package up." : NULL,
 			    .command = removed ? "cmhaltpkg --abandon {object}" : NULL);
 	} else if (base_json_is(package, "state", "maintenance")) {
-		problem_add(search, "package_maintenance", name);
+		find_maintenance(search, package);
 	} else if (base_json_is(package, "state", "running")) {
 		find_parts(search, package);
 		find_instances(search, package);
@@ -513,7 +577,7 @@ void problem_find_packages(const struct problem_search *search)
 		find_state(search, package);
 		problem_find_degraded(search, package);
 		problem_find_waiting_commits(search, package);
-		/* What an administrator does to a package under manual control is no fault. */
+		/* In maintenance mode its units may be started by hand. */
 		if (base_json_is(package, "state", "maintenance") || change_of(package))
 			continue;
 		if (json_object_get(package, "outside") && at_work)

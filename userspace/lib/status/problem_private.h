@@ -5,6 +5,9 @@
 
 #include "problem.h"
 
+/* For remedies. The package's log file lacks what its units print. */
+#define PROBLEM_OUTPUT	"its output (tocsin logs {object})"
+
 /**
  * struct problem_row - one kind of problem
  * @id: never changes once it is released

@@ -6,7 +6,6 @@
 #include <base/base_phrase.h>
 
 #define TEXT_MAX	1024
-#define LOG_THERE	"/var/log/tocsin/{object}.log (or its script_log_file) there"
 
 const char *problem_until(const json_t *node)
 {
@@ -38,7 +37,7 @@ static const char *repair_of(const json_t *package, const struct problem_error *
 			     const char *then, char text[TEXT_MAX])
 {
 	const char *look = !strstr(error->text, ASSIST_ERROR_NONE) ? "" :
-			   "Look for the cause in its output (tocsin logs {object}). ";
+			   "Look for the cause in " PROBLEM_OUTPUT ". ";
 	char mount[TEXT_MAX];
 
 	/* Tocsin's own agents end their refusals with the commands that help. */
@@ -62,11 +61,11 @@ static const char *disabled_remedy(const json_t *package, const json_t *node,
 	if (*error->text)
 		return repair_of(package, error, then, text);
 	if (!until)
-		return "It is disabled on {node}. If it failed there, read " LOG_THERE
+		return "It is disabled on {node}. If it failed there, read " PROBLEM_OUTPUT
 		       " and fix the cause. Then enable it.";
 	base_str_print(text, TEXT_MAX, "It has failed on {node}, and is disabled there until %s. "
-		       "Read " LOG_THERE " and fix the cause. Then you can enable it at once.",
-		       until);
+		       "Read " PROBLEM_OUTPUT " and fix the cause. Then you can enable it at "
+		       "once.", until);
 	return text;
 }
 

@@ -2,8 +2,7 @@
 /* Every kind of problem. hacking.rst says how to add one. */
 #include "problem_private.h"
 
-#define LOG		"/var/log/tocsin/{object}.log (or its script_log_file)"
-#define READ_LOG	"Read " LOG " on {node}"
+#define READ_LOG	"Read " PROBLEM_OUTPUT
 #define RENEW		"Make a new certificate, and copy /etc/tocsin/cmomd-nodes.crt to the " \
 			"clients again."
 
@@ -188,6 +187,12 @@ const struct problem_row problem_table[] = {
 	  "Start it on {object}; journalctl -u tocsin-cmsrvassistd there tells why it ended.",
 	  "systemctl start tocsin-cmsrvassistd",
 	  "cmcld has no connection to the daemon that runs and watches the node's packages." },
+	{ "unit_stopped", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
+	  "{part} has stopped on {object}",
+	  "Start it on {object}; journalctl -u {part} there tells why it ended.",
+	  "systemctl start {part}",
+	  "A member lacks a part of Tocsin: the socket for alerts or for fence agents, cmlogd, "
+	  "cmlvmd, cmtaped, or the watcher of units." },
 	{ "node_unchecked", PROBLEM_WARNING, "node", TAKEOVER_DOUBTFUL, 0,
 	  "{object} could not be checked, because its cmclconfd does not answer",
 	  "Restart it on {object}. If that does not help, check TCP port 5302 and the key.",
@@ -301,11 +306,11 @@ const struct problem_row problem_table[] = {
 	{ "package_down", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, PROBLEM_OUTAGE,
 	  "{object} is not running",
 	  "It starts by itself as soon as one of its nodes can take it.", "cmviewcl -v -p {object}",
-	  "The package should run, and no node can take it." },
+	  "The package should run. No node can take it, or maintenance mode keeps it down." },
 	{ "package_failed", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, PROBLEM_OUTAGE,
 	  "{object} is not running",
-	  "Read " LOG " on the node where it ran, and fix the cause. Then enable the package, "
-	  "which starts it.", "cmmodpkg -e {object}",
+	  READ_LOG " and fix the cause. Then enable the package, which starts it.",
+	  "cmmodpkg -e {object}",
 	  "A fault has halted the package, and AUTO_RUN is disabled, so it stays down." },
 	{ "package_halt_failed", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, PROBLEM_OUTAGE,
 	  "{object} could not be halted on {node}",
@@ -337,7 +342,13 @@ const struct problem_row problem_table[] = {
 	{ "package_maintenance", PROBLEM_NOTICE, "package", TAKEOVER_NONE, 0,
 	  "{object} is in maintenance mode",
 	  "End the mode when the work is done.", "cmmodpkg -m off {object}",
-	  "The cluster does not watch, start or move the package." },
+	  "The cluster does not start, restart or move the package." },
+	{ "maintenance_fault", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
+	  "{object} has a fault in {part} on {node}, which maintenance mode leaves alone",
+	  "End the mode when the work is done. The cluster then restarts or moves the package.",
+	  "cmmodpkg -m off {object}",
+	  "A service has ended or fails its probe or monitor, or storage is down. A service that "
+	  "has ended is listed until the mode ends, even if it was started again by hand." },
 	{ "package_changing", PROBLEM_NOTICE, "package", TAKEOVER_UNAFFECTED, 0,
 	  "{object} is {part}", "", "",
 	  "The package starts, halts or moves, or waits for another package that does." },
@@ -364,11 +375,11 @@ const struct problem_row problem_table[] = {
 	  "it. It runs on, so that the replicas can catch up." },
 	{ "replica_degraded", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "{object} is degraded on {part}",
-	  "For more, read /var/log/tocsin/{object}.log (or its script_log_file) on {node}.", "",
+	  READ_LOG ".", "",
 	  "The agent of a replica or primary reports a problem, which the sentence quotes. Nodes "
 	  "with the same problem are named together." },
 	{ "replica_critical", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, 0,
-	  "{object} is degraded on {part}", "For more, read " LOG " on {node}.", "",
+	  "{object} is degraded on {part}", READ_LOG ".", "",
 	  "The agent reports a problem as critical, for example because commits are blocked. Or a "
 	  "replica that may take over is silent, and cannot lose its score before the tie of two "
 	  "nodes is broken." },
@@ -382,6 +393,12 @@ const struct problem_row problem_table[] = {
 	{ "service_restarting", PROBLEM_WARNING, "package", TAKEOVER_WEAKENED, 0,
 	  "Service {part} of {object} is restarting on {node}", READ_LOG ".", "",
 	  "A service is not up again after a failure or a restart, or it keeps failing." },
+	{ "job_failed", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, PROBLEM_LASTING,
+	  "The last run of job {part} of {object} has failed on {node}",
+	  "Read journalctl -u {part} on {node}, and fix the cause. Then run the job there.",
+	  "systemctl start {part}",
+	  "A unit that a timer or path of the package starts has failed. The problem ends when the "
+	  "job succeeds, or the package halts or moves." },
 	{ "package_frozen", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, PROBLEM_OUTAGE,
 	  "{object} is still frozen on {part} after an isolation",
 	  "Restart cmsrvassistd on {node}, which thaws it. If that does not help, write 0 into "
@@ -475,7 +492,7 @@ const struct problem_row problem_table[] = {
 	  "Put the file on {node}, or remove the medium from the guest's definition.", "",
 	  "The guest's definition names a CD or floppy that its node lacks." },
 	{ "guest_degraded", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
-	  "The guest of {object} is degraded on {node}", "For more, read " LOG " on {node}.", "",
+	  "The guest of {object} is degraded on {node}", READ_LOG ".", "",
 	  "The agent reports another problem, for example that the guest was migrated by hand." },
 	{ "standby_not_ready", PROBLEM_WARNING, "package", TAKEOVER_UNFIT, 0,
 	  "{object} could not start on {part}",

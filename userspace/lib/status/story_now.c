@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <assist/assist.h>
 #include <base/base_sentence.h>
 #include <pkg/pkg.h>
 
@@ -236,16 +235,12 @@ static void say_since(struct story_case *c)
 
 /* ---- where to read more ---- */
 
-static void log_of(struct story_case *c, const char *node, json_t *told)
+static void log_advise(struct story_case *c)
 {
 	char command[TEXT_MAX];
 
-	if (!node || json_object_get(told, node))
-		return;
-	utf8_object_set_new(told, node, json_true());
-	snprintf(command, sizeof(command), "less " ASSIST_LOG_DIR "/%s.log", c->package);
-	story_todo(c, command, "On %s: what the package's scripts and services wrote (or in its "
-		   "script_log_file).", node);
+	snprintf(command, sizeof(command), "tocsin logs %s", c->package);
+	story_advise(c, command, "Shows what the package's scripts and units have printed.");
 }
 
 /* The cause can change while the interface is down: a renamed one has lost its link first. */
@@ -286,16 +281,15 @@ static void interface_advise(struct story_case *c, const struct story_event *fau
 
 static void where_to_look(struct story_case *c)
 {
-	json_auto_t *told = json_object();
-
 	if (c->notice && story_is(c->notice, "subnet-down"))
 		interface_advise(c, c->notice);
-	else if (json_is_false(json_object_get(c->story, "planned")) &&
+	else if (c->from && json_is_false(json_object_get(c->story, "planned")) &&
 		 !base_json_is(c->story, "cause", "node_lost") &&
 		 !base_json_is(c->story, "cause", "start_failed"))
-		log_of(c, c->from, told);
+		log_advise(c);
 	for (const struct story_record *record = c->first; record <= c->last; record++)
-		log_of(c, story_failed_start(c, record), told);
+		if (story_failed_start(c, record))
+			log_advise(c);
 	if (c->notice && story_is(c->notice, "storage-down"))
 		story_todo(c, "journalctl -k", "On %s: what the kernel says about the disks and "
 			   "file systems.", c->notice->node);

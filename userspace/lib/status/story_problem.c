@@ -2,6 +2,7 @@
 #include "story_problem.h"
 #include "problem_fence.h"
 #include "problem_frozen.h"
+#include "problem_observed.h"
 #include "problem_probe.h"
 #include "problem_remedy.h"
 #include "story_error.h"
@@ -123,9 +124,10 @@ static bool is_own(const json_t *problem, const json_t *package)
 		base_json_is(package, "primary_of", object));
 }
 
-static bool is_down(const json_t *problem)
+static bool needs_repair(const json_t *problem)
 {
 	return problem_awaits_probe(problem) || problem_is_frozen(problem) ||
+	       problem_is_observed(problem) ||
 	       base_json_is(problem, "id", "package_halt_failed") ||
 	       base_json_is(problem, "id", "package_failed") ||
 	       base_json_is(problem, "id", "package_down");
@@ -139,7 +141,7 @@ static json_t *others_of(const struct story_case *c, const json_t *problems, con
 	size_t at, errors = 0;
 
 	json_array_foreach(problems, at, problem) {
-		if (!is_down(problem) || is_own(problem, package) ||
+		if (!needs_repair(problem) || is_own(problem, package) ||
 		    needed != (package && problem_concerns(problem, c->status, c->package)))
 			continue;
 		if (json_object_get(problem, "error"))
@@ -150,7 +152,7 @@ static json_t *others_of(const struct story_case *c, const json_t *problems, con
 	return others;
 }
 
-/* Of what only other nodes know, a story tells the frozen packages. */
+/* Of what only other nodes know, a story tells the frozen packages and the observed faults. */
 static json_t *problems_of(const struct story_case *c, const struct story_question *question)
 {
 	json_auto_t *known_here = problem_list(c->status, NULL);
@@ -158,8 +160,10 @@ static json_t *problems_of(const struct story_case *c, const struct story_questi
 	size_t at;
 
 	json_array_foreach(known_here, at, problem)
-		if (!problem_is_frozen(problem))
+		if (!problem_is_frozen(problem) && !problem_is_observed(problem))
 			json_array_append(problems, problem);
+	problem_find_observed(&(struct problem_search){ c->status, c->status, question->reports,
+							problems });
 	return problems;
 }
 

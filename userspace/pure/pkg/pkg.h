@@ -253,7 +253,7 @@ enum pkg_status_word {
  * @may_retry: its start or halt is under way; if it stays down, a retry follows
  * @expired: it was failure_timeout, and no administrator, that last enabled a node
  * @reset: of the last run, @resets: of nodes within the last hour
- * @failing: bit s: service s is not up again after a failure, or keeps ending
+ * @failing: bit s: service s is not up again, keeps ending, or has ended in maintenance mode
  * @waits: why it does not start or halt now
  * @start_due_ns: no obstacle to its start is known, and the start should have begun by then; or 0
  * @unmet: bit d: dependency d is not met on its node; if it has none, on any of its nodes

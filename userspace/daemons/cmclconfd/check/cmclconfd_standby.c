@@ -5,6 +5,7 @@
 #include "cmclconfd_calls.h"
 #include "cmclconfd_digest.h"
 #include "cmclconfd_guest_problems.h"
+#include "cmclconfd_observed.h"
 #include "cmclconfd_proof.h"
 #include "cmclconfd_record.h"
 #include "cmclconfd_replaced.h"
@@ -177,6 +178,7 @@ void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
 	json_object_set_new(answer, "guest_problems", clconfd_guest_problems_list(arg));
 	clconfd_record_report(answer);
 	clconfd_upkeep_report(answer);
+	clconfd_observed_report(arg, answer);
 	ipc_reply_result(request, answer);
 }
 

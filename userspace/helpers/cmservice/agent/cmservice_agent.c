@@ -370,6 +370,7 @@ bool service_agent_monitor(struct service *service, bool promoted)
 	if (service_tools_failure_take() && !service_is_paused(service))
 		return service_fail(service, ASSIST_CAUSE_MONITOR, "%s has reported a failure with "
 				    "crm_resource --fail", service->agent);
+	service_unwell_set(service, SERVICE_CHECK_MONITOR, !is_well(service, code, promoted));
 	service->monitor_misses = code < 0 ? service->monitor_misses + 1 : 0;
 	if (code < 0 && service->monitor_misses <= service->allowed)
 		service_log(service, "tolerated: %s", service->why);

@@ -43,6 +43,19 @@ void service_unready_set(struct service *service, bool unready)
 	service_mark_set(service, ASSIST_UNREADY_SUFFIX, service->unready);
 }
 
+void service_unwell_set(const struct service *service, unsigned int checks, bool failed)
+{
+	static unsigned int failing;
+	char path[BASE_PATH_MAX];
+
+	failing = failed ? failing | checks : failing & ~checks;
+	base_str_print(path, sizeof(path), "%s" ASSIST_UNWELL_SUFFIX, service->note);
+	if (!failing)
+		unlink(path);
+	else if (access(path, F_OK))
+		base_file_write(path, service->name, strlen(service->name), 0600);
+}
+
 bool service_recheck_follows(const struct service *service)
 {
 	json_auto_t *reply = service->control && !service->promotable ?

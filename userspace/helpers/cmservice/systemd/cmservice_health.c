@@ -2,6 +2,7 @@
 #include "cmservice_crash.h"
 #include "cmservice_daemon.h"
 #include "cmservice_health.h"
+#include "cmservice_jobs.h"
 #include "cmservice_output.h"
 
 #include <stdlib.h>
@@ -122,6 +123,7 @@ bool service_health_begin(struct service *service, const struct family *family)
 	}
 	if (health.needed <= rank_met(family, service->unit, started))
 		health.needed = RANK_NONE;
+	service_jobs_begin(service, family);
 	service_bus_remember(false);
 	return true;
 }

@@ -3,6 +3,7 @@
 #include "cmservice_crash.h"
 #include "cmservice_daemon.h"
 #include "cmservice_health.h"
+#include "cmservice_jobs.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -156,6 +157,7 @@ bool service_unit_watch(struct service *service, u64 until_ns)
 			return false;
 		if (members == HEALTH_COMING)
 			service->restarted_ns = base_clock_ns();
+		service_jobs_look(service);
 		if (base_clock_ns() >= until_ns)
 			return true;
 	}

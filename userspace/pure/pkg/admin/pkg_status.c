@@ -40,7 +40,7 @@ static enum pkg_status_word word_of(const struct pkg *pkg, const struct pkg_slot
 	case PKG_STARTING:
 		return PKG_STATUS_STARTING;
 	case PKG_RUNNING:
-		return r->failing ? PKG_STATUS_RESTARTING : PKG_STATUS_UP;
+		return r->failing && !r->maintenance ? PKG_STATUS_RESTARTING : PKG_STATUS_UP;
 	case PKG_HALTING:
 		return r->halt_reason == PKG_HALT_FAILURE ? PKG_STATUS_FAILING :
 		       PKG_STATUS_HALTING;

@@ -278,7 +278,7 @@ static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct
 			return PKG_REPORT_FAILED;
 		if (memcmp(local->restarts, slot->record.restarts, sizeof(local->restarts)) ||
 		    slot->record.writes != pkg_writes_here(local) ||
-		    pkg_service_restarting(local) != slot->record.failing ||
+		    pkg_service_failing(local, &slot->record) != slot->record.failing ||
 		    definition_is_news(&slot->record, local) ||
 		    local->flip == slot->record.version || local->sending.state.stage)
 			return PKG_REPORT_RESTARTS;
@@ -312,7 +312,7 @@ void pkg_node_report(const struct pkg *pkg, u16 n, struct pkg_report *report)
 			  local->start_outcome;
 	memcpy(report->restarts, local->restarts, sizeof(report->restarts));
 	report->reset = local->reset || report->stalled;
-	report->failing = pkg_service_restarting(local);
+	report->failing = pkg_service_failing(local, &slot->record);
 	report->fact = local->fact;
 	report->flip = local->flip;
 	report->writes = pkg_writes_here(local);

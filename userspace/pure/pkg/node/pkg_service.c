@@ -181,6 +181,12 @@ u32 pkg_service_restarting(const struct pkg_local *local)
 	return local->failing | local->coming | local->waiting;
 }
 
+u32 pkg_service_failing(const struct pkg_local *local, const struct pkg_record *record)
+{
+	return record->maintenance ? local->ended | local->services_due :
+	       pkg_service_restarting(local);
+}
+
 int pkg_run_forgive(struct pkg *pkg, u16 package, const char *service)
 {
 	struct pkg_local *local = &pkg->settings[package].local;

@@ -76,6 +76,17 @@ static void set_all(json_t *package, const char *list, const char *status)
 		json_object_set_new(item, "status", utf8_string(status));
 }
 
+/* Shows the services of a package in maintenance mode, of which only the end is known. */
+static void set_ended(json_t *package, u32 ended)
+{
+	json_t *service;
+	size_t at;
+
+	json_array_foreach(json_object_get(package, "services"), at, service)
+		json_object_set_new(service, "status",
+				    utf8_string(ended >> at & 1 ? "down" : "unknown"));
+}
+
 json_t *cmcld_manual_of_package(const struct cmcld_snapshot *snapshot, int index, json_t *json)
 {
 	const struct pkg_status *status = &snapshot->package[index];
@@ -95,8 +106,10 @@ json_t *cmcld_manual_of_package(const struct cmcld_snapshot *snapshot, int index
 		json_object_set_new(json, "left", utf8_string(left->name));
 	if (status->maintenance)
 		json_object_set_new(json, "maintenance", json_true());
-	if (status->node && (status->maintenance || status->status == PKG_STATUS_DETACHED))
+	if (status->node && status->status == PKG_STATUS_DETACHED)
 		set_all(json, "services", "unknown");
+	else if (status->node && status->maintenance)
+		set_ended(json, status->failing);
 	/* The halt may have failed before or after it removed them. */
 	if (status->state == PKG_HALT_FAILED)
 		set_all(json, "addresses", "unknown");

@@ -89,18 +89,38 @@ static void enable_print(char *text, size_t size, struct cmcld_job *job, u16 lea
 	}
 }
 
+/* Follows the needs of the stranded package @index to the first one that would lose its node. */
+static u16 first_stranded(const struct conf *conf, const struct pkg_preview_room *room,
+			  const struct pkg_preview *preview, u16 index)
+{
+	struct pkg_status status;
+
+	pkg_preview_status(room, index, 0, &status);
+	if (conf->package[index].type != CONF_FAILOVER || status.waits.result != PKG_E_DEPENDENCY)
+		return index;
+	for (u16 i = 0; i < preview->count; i++) {
+		const struct pkg_effect *effect = &preview->effect[i];
+
+		if (effect->package == status.waits.other && !effect->instance &&
+		    effect->type == PKG_EFFECT_STAYS_DOWN)
+			return first_stranded(conf, room, preview, effect->package);
+	}
+	return index;
+}
+
 static void refuse_standby(struct cmcld_job *job, u16 node, struct pkg_preview_room *room,
 			   const struct pkg_preview *preview)
 {
 	const struct conf *conf = cmcld_job_conf(job);
-	const struct conf_package *package = &conf->package[preview->stranded];
+	u16 stranded = first_stranded(conf, room, preview, preview->stranded);
+	const struct conf_package *package = &conf->package[stranded];
 	json_auto_t *effects = cmcld_effects_json(conf, room, preview);
 	const json_t *effect = base_json_find(effects, "package", package->name);
 	/* A package that has yet to start has no effect. */
 	json_auto_t *plain = utf8_sprintf("%s could not start on another node", package->name);
 	char text[CMCLD_REPLY_TEXT_MAX], enable[3 * CONF_NAME_MAX + 50];
 
-	enable_print(enable, sizeof(enable), job, node, room, preview->stranded);
+	enable_print(enable, sizeof(enable), job, node, room, stranded);
 	base_str_print(text, sizeof(text), "%.*s%s%s" PHRASE_UNCHANGED "; -f puts %s in standby "
 		       "all the same", 380 - (int)strlen(enable),
 		       base_json_text_or(effect, "text", json_string_value(plain)),

@@ -241,7 +241,7 @@ struct cmcld_why_facts cmcld_why_print(const struct conf *conf, u16 package,
 	}
 	if (status->maintenance)
 		say(&s, "in maintenance mode (cmmodpkg -m off ends it); last change: ");
-	if (status->failing) {
+	if (status->failing && !status->maintenance) {
 		say_restarting(&s);
 		return s.facts;
 	}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The jobs that the timers and paths of a family start. One that fails is no failure of the
+ * service, so it is only noted for the list of problems (ASSIST_JOBS_SUFFIX).
+ */
+#ifndef CMSERVICE_JOBS_H
+#define CMSERVICE_JOBS_H
+
+#include "cmservice_family.h"
+
+/* Find the jobs of @family, whose start begins. */
+void service_jobs_begin(const struct service *service, const struct family *family);
+/* Note those whose last run has failed. */
+void service_jobs_look(const struct service *service);
+
+#endif
