@@ -171,11 +171,15 @@ u64 member_tie_answer_time(const struct member *m)
 bool member_tie_awaits_arbiter(struct member *m)
 {
 	const struct member_proposal *p = &m->proposal;
+	u64 since_ns = p->started_ns;
 
 	if (!member_arbiter_votes(&m->installed) || !m->arbiter_up || !member_link_lost(m) ||
 	    m->counter > p->known || (p->arbiter_promised && !p->arbiter_asked))
 		return false;
-	return m->now_ns + 3 * m->config.interval_ns < p->started_ns + member_tie_answer_time(m);
+	/* A half that has yielded asks late, and has no time for a second ballot. */
+	if (p->arbiter_asked)
+		since_ns = member_later(since_ns, member_tie(m).yield_ns);
+	return m->now_ns + 3 * m->config.interval_ns < since_ns + member_tie_answer_time(m);
 }
 
 bool member_tie_ahead(struct member *m, u64 others)
