@@ -18,7 +18,7 @@ COMPARED = {
     "failover_policy": "configured_node", "run_script": "", "halt_script": "",
     "external_script": "", "external_pre_script": "", "vg": "", "fs_directory": "",
     "raid_device": "", "raid_member": "", "luks_device": "", "luks_source": "", "luks_key_file": "",
-    "drbd_resource": "", "script_leaves": "", "ocf_trust_stop": "no",
+    "drbd_resource": "", "script_leaves": "", "sync_path": "", "ocf_trust_stop": "no",
     "ip_address": "", "generic_resource_name": "", "dependency_condition": "", "service_name": "",
     "service_cmd": "", "service_unit": "", "ocf_param": "",
     "service_fail_fast_enabled": "no", "lab/work/version": "", "pev_version": "",

@@ -64,7 +64,7 @@ FORMS = {
         "cmmodnet [-v] {-a|-r|-t} -i OWN_ADDRESS 192.168.10.0",
         "cmrunserv [-v] [-r 1|-R] nothing /bin/true", "cmhaltserv [-v] nothing"),
     "files": (
-        "cmsync [-t|-v] [-n NODE] [-p PACKAGE]", "cmsync [-v] {/opt|/etc/tocsin|/srv}",
+        "cmsync [-t|-v] [-n NODE] [-p PACKAGE]", "cmsync [-v|--forget] {/opt|/etc/tocsin|/srv}",
         "cmcp [-v] {/opt/s1|NODE:/usr/sbin/tocsin} NODE:/tmp", "cmcp -r NODE:/opt NODE:/tmp",
         "cmcp NODE:/var/lib/tocsin/member NODE:/var/lib/tocsin/",
         "cmexec [-o /tmp/said] [-t 1] NODE {cmviewcl|sleep 2|cmrunnode}",

@@ -23,6 +23,7 @@ SETTINGS = (
     ("email_id", "one@lab.test", "one@lab.test, two@lab.test"),
     ("storage_halt_timeout", "20s", "5s"), ("failure_timeout", "no_timeout", "2", "5"),
     ("script_leaves", "/mnt/scratch", "192.168.10.99"), ("unconfined", "yes", "no"),
+    ("sync_path", "/etc/default", "/opt/s1", "/etc/missing"),
     ("storage_check_interval", "5", "1", "0"), ("storage_check_timeout", "60", "20"),
     ("ip_tickle", "yes", "no"), ("address_policy", "when_ready", "at_once"),
     ("ip_source", "yes", "no"),

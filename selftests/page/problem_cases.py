@@ -563,6 +563,13 @@ def standby_differs(cluster):
 
 
 @case(YES)
+def node_differs(cluster):
+    cluster.own["n2"]["armed"] = True
+    for name, digest in (("n1", "0123"), ("n2", "4567")):
+        cluster.upkeep[name] = {"synced": {"/etc/nginx": {"key": 1, "digest": digest}}}
+
+
+@case(YES)
 def move_waits(cluster):
     cluster.own["n2"]["armed"] = True
     cluster.waits["n2"] = {"web": {"owner": "n1", "why": "/opt/web.sh differs from the file on n1",

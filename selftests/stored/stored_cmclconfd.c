@@ -182,7 +182,7 @@ static void alerts_print(const char *path)
 
 static void rolling_print(const char *path)
 {
-	execd_rolling_recall(&(struct execd){ .run = RUN, .state = STATE });
+	execd_rolling_recall(&(struct execd){ .dirs = { .run = RUN, .state = STATE } });
 	MEMBERS_PRINT(json_load_file(RUN "/rolling.summary", 0, NULL), "serial", "stopped_at",
 		      "why");
 }

@@ -20,7 +20,10 @@ def tutorial():
                                manual("tutorial.rst")).groups()
     with place() as (top, run):
         run(*shlex.split(command))
-        assert (top / "site.pkg").read_text() == re.sub("^    ", "", shown, flags=re.M)[:-1]
+        shown = re.sub("^    ", "", shown, flags=re.M)[:-1]
+        if not pathlib.Path("/lib/systemd/system/nginx.service").exists():
+            shown = re.sub(r"(sync_path .*\n)+\n", "", shown)
+        assert (top / "site.pkg").read_text() == shown
         run("cmcheckconf", "--files-only", "-P", "site.pkg")
 
 

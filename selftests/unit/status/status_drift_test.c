@@ -11,6 +11,7 @@
 #include <status/status_drift.h>
 
 #define UNIT	"/etc/systemd/system/web.service"
+#define SITE	"/etc/web/site"
 
 static json_t *own, *model, *drift;
 
@@ -112,6 +113,77 @@ static void number_of_an_account_differs(void **state)
 	assert_non_null(strstr(base_json_text(compare(), "why"), "user web"));
 }
 
+/* Gives @trees the tree /etc/web with one file, or with none if @digest is NULL. Return: it. */
+static json_t *tree_add(json_t *parent, const char *trees, const char *digest, int time)
+{
+	json_t *tree = !digest ?
+		json_pack("{s:i, s:s, s:{}, s:{}}", "key", 1, "digest", "0", "scripts", "details") :
+		json_pack("{s:i, s:s, s:{s:s}, s:{s:{s:i, s:i, s:b}}}", "key", 1, "digest", digest,
+			  "scripts", SITE, digest, "details", SITE, "mtime_ms", time,
+			  "ctime_ms", time, "optional", true);
+
+	json_object_set_new(parent, trees, json_pack("{s:o}", "/etc/web", tree));
+	return tree;
+}
+
+static void file_below_a_sync_path_is_named(void **state)
+{
+	tree_add(findings_of(model), "trees", "new", 2);
+	tree_add(findings_of(own), "trees", NULL, 0);
+	assert_string_equal(base_json_text(compare(), "why"), SITE " is missing, and n1 has it");
+	tree_add(findings_of(own), "trees", "old", 1);
+	assert_string_equal(base_json_text(compare(), "command"),
+			    "cmexec n1 cmsync -p web -n n2 " SITE);
+}
+
+static void tree_without_a_list_differs_as_a_whole(void **state)
+{
+	tree_add(findings_of(model), "trees", "new", 2);
+	json_object_del(tree_add(findings_of(own), "trees", "old", 1), "scripts");
+	assert_string_equal(base_json_text(compare(), "why"),
+			    "/etc/web differs from the file on n1");
+}
+
+/* As beside release 0.6, and while the cluster's key changes. */
+static void tree_that_cannot_be_compared_is_no_difference(void **state)
+{
+	tree_add(findings_of(model), "trees", "new", 2);
+	assert_null(compare());
+	json_object_set_new(tree_add(findings_of(own), "trees", "old", 1), "key", json_integer(2));
+	assert_null(compare());
+}
+
+/* @node: 0 is n1, which has the report @model */
+static json_t *synced(size_t node)
+{
+	const struct status_drift_node nodes[] = { { "n1", model }, { "n2", own } };
+
+	json_decref(drift);
+	drift = status_drift_synced(nodes, 2, node);
+	return drift;
+}
+
+static void copied_path_differs_on_one_node_of_two(void **state)
+{
+	tree_add(model, "synced", "old", 1);
+	tree_add(own, "synced", "new", 2);
+	assert_string_equal(base_json_text(synced(0), "command"), "cmexec n2 cmsync -n n1 " SITE);
+	assert_null(synced(1));
+	tree_add(own, "synced", "other", 1);
+	assert_null(synced(0));
+	assert_string_equal(base_json_text(synced(1), "remedy"),
+			    "Run cmsync " SITE " on the node that has the right version.");
+}
+
+static void copied_file_of_a_package_is_reported_once(void **state)
+{
+	tree_add(model, "synced", "new", 2);
+	tree_add(own, "synced", NULL, 0);
+	assert_non_null(synced(1));
+	tree_add(findings_of(model), "trees", "new", 2);
+	assert_null(synced(1));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 
 int main(void)
@@ -123,6 +195,11 @@ int main(void)
 		TEST(newer_file_of_the_standby_is_not_overwritten),
 		TEST(unit_on_one_node_differs),
 		TEST(number_of_an_account_differs),
+		TEST(file_below_a_sync_path_is_named),
+		TEST(tree_without_a_list_differs_as_a_whole),
+		TEST(tree_that_cannot_be_compared_is_no_difference),
+		TEST(copied_path_differs_on_one_node_of_two),
+		TEST(copied_file_of_a_package_is_reported_once),
 	};
 
 	return cmocka_run_group_tests_name("status_drift", tests, NULL, NULL);

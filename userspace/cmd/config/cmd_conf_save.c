@@ -10,7 +10,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 #include <base/base_save.h>
+#include <base/base_space.h>
 #include <base/child.h>
+#include <installed/installed_tree.h>
 
 #define SAVED_TAPES	"tapes.ascii"
 #define SAVED_PACKAGES	"packages"
@@ -27,11 +29,39 @@ static const char *below(const char *directory, const char *name, char path[BASE
 
 /* ---- save ---- */
 
-/* What cmsync would copy, as names for tar. Return: their number. */
+/* @listed: the paths that @list has, in hexadecimal */
+struct listing {
+	const struct conf *conf;
+	FILE *list;
+	json_t *listed;
+	unsigned int files;
+};
+
+static bool file_list(void *arg, const char *path, const struct stat *st)
+{
+	json_auto_t *hex = ipc_bytes_of_text(path);
+	struct listing *listing = arg;
+
+	if (sync_storage_owner(listing->conf, path) ||
+	    json_object_get(listing->listed, json_string_value(hex)))
+		return false;
+	utf8_object_set_new(listing->listed, json_string_value(hex), json_true());
+	if (S_ISREG(st->st_mode) && st->st_size > INSTALLED_FILE_MAX) {
+		cmd_error("warning: %s is not saved: it has more than %d MiB", path,
+			  INSTALLED_FILE_MAX >> 20);
+		return false;
+	}
+	fprintf(listing->list, "%s%c", path, '\0');
+	listing->files += !S_ISDIR(st->st_mode);
+	return true;
+}
+
+/* What cmsync would copy, as names for tar. Return: the number of files. */
 static unsigned int scripts_list(const struct conf *conf, FILE *list)
 {
-	json_auto_t *paths = json_object();
-	unsigned int count = 0;
+	const struct installed_dirs dirs = { CMD_ETC, CMD_RUN, BASE_SPACE_STATE };
+	json_auto_t *paths = json_object(), *listed = json_object();
+	struct listing listing = { .conf = conf, .list = list, .listed = listed };
 	const char *hex;
 	json_t *nodes;
 
@@ -43,15 +73,13 @@ static unsigned int scripts_list(const struct conf *conf, FILE *list)
 		struct stat status;
 
 		base_hex_read(hex, path, strlen(hex) / 2);
-		if (lstat(path, &status)) {
+		if (lstat(path, &status))
 			cmd_error("warning: %s is not saved: on this node: %s", path,
 				  strerror(errno));
-			continue;
-		}
-		fprintf(list, "%s%c", path, '\0');
-		count++;
+		else
+			installed_tree_walk(&dirs, path, file_list, &listing);
 	}
-	return count;
+	return listing.files;
 }
 
 static int scripts_save(const struct conf *conf, const char *directory, unsigned int *count)
@@ -59,7 +87,8 @@ static int scripts_save(const struct conf *conf, const char *directory, unsigned
 	char archive[BASE_PATH_MAX], names[BASE_PATH_MAX];
 	const char *const argv[] = {
 		"tar", "-cPf", below(directory, CMD_SAVED_SCRIPTS, archive), "--null",
-		"--transform=s,^/*,,S", "-T", below(directory, "names", names), NULL
+		"--no-recursion", "--transform=s,^/*,,S", "-T", below(directory, "names", names),
+		NULL
 	};
 	struct child_run tar = { .timeout_ns = TAR_NS, .output_max = CHILD_SAID_MAX };
 	FILE *list = fopen(names, "we");

@@ -20,7 +20,7 @@
 
 void examine_found(const struct examination *exam, const char *node, const char *format, ...)
 {
-	char text[1024];
+	char text[2048];
 	va_list args;
 
 	va_start(args, format);

@@ -10,6 +10,7 @@
 #include <conf/conf_dirs.h>
 #include <conf/conf_item.h>
 #include <net/net.h>
+#include <status/status_drift.h>
 
 #define SYSCTL	EXAMINE_SYSCTL
 #define RESTART	"systemctl try-restart 'tocsin-cm*.service'"
@@ -212,10 +213,8 @@ static bool differs(const json_t *a, const json_t *b, const char *member)
 static void judge_drift(const struct examination *exam, const char *node, const json_t *facts)
 {
 	void *iter = json_object_iter(exam->nodes);
-	const char *first = json_object_iter_key(iter), *name;
+	const char *first = json_object_iter_key(iter);
 	const json_t *there = json_object_iter_value(iter);
-	json_t *scripts = json_object_get(facts, "scripts"), *value;
-	char word[BASE_PATH_MAX];
 
 	if (differs(facts, there, "version"))
 		examine_found(exam, node, "it has Tocsin %s, and %s has %s\nrequests that need the "
@@ -225,12 +224,57 @@ static void judge_drift(const struct examination *exam, const char *node, const 
 		examine_found(exam, node, "its clock differs from this node's by %+lld s\n"
 			      "applications see time jump at a failover\nsynchronise the clocks, "
 			      "for example with chrony", base_json_int(facts, "ahead_s"));
-	json_object_foreach(scripts, name, value)
-		if (differs(scripts, json_object_get(there, "scripts"), name))
-			examine_found(exam, node, "%s differs from the file on %s\nthe package "
-				      "starts differently after a failover\nrun cmsync %s on the "
-				      "node that has the right one", name, first,
-				      base_shell_word(name, word, sizeof(word)));
+}
+
+/* @drift: taken over; may be NULL */
+static void drift_add(const struct examination *exam, const char *node, const char *risk,
+		      json_t *drift)
+{
+	if (drift)
+		examine_found(exam, node, "%s\n%s\n%s", base_json_text(drift, "why"), risk,
+			      base_json_text(drift, "remedy"));
+	json_decref(drift);
+}
+
+/* As in the status, the others are compared with the node that runs the package, or its first. */
+static void judge_package_files(const struct examination *exam, const char *package,
+				const struct status_drift_node *nodes, size_t count)
+{
+	const struct status_drift_node *model = NULL;
+	char risk[CONF_NAME_MAX + 64];
+
+	for (size_t i = 0; i < count; i++) {
+		const json_t *facts = json_object_get(exam->nodes, nodes[i].name);
+		const json_t *live = view_find(json_object_get(facts, "status"), "packages",
+					       package);
+
+		if (json_object_get(json_object_get(nodes[i].report, "packages"), package) &&
+		    (!model || base_json_is(live, "node", nodes[i].name)))
+			model = &nodes[i];
+	}
+	base_str_print(risk, sizeof(risk), "package %s starts differently after a failover",
+		       package);
+	for (size_t i = 0; model && i < count; i++)
+		drift_add(exam, nodes[i].name, risk, status_drift_find(package, &nodes[i], model));
+}
+
+static void judge_files(const struct examination *exam)
+{
+	struct status_drift_node nodes[CONF_NODES_MAX];
+	const char *name;
+	size_t count = 0;
+	json_t *facts;
+
+	json_object_foreach(exam->nodes, name, facts)
+		nodes[count++] = (struct status_drift_node){
+			name, json_object_get(facts, "files"),
+		};
+	for (u16 i = 0; i < exam->conf->package_count; i++)
+		judge_package_files(exam, exam->conf->package[i].name, nodes, count);
+	for (size_t i = 0; i < count; i++)
+		drift_add(exam, nodes[i].name, "what uses the file works differently after a "
+			  "failover; if that is intended, run cmsync --forget",
+			  status_drift_synced(nodes, count, i));
 }
 
 /* Cloned machines. */
@@ -269,5 +313,7 @@ void examine_judge(const struct examination *exam)
 		judge_drift(exam, node, facts);
 		judge_system_id(exam, node, facts);
 	}
+	if (exam->conf)
+		judge_files(exam);
 	json_decref(mtus);
 }

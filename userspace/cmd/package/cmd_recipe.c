@@ -5,6 +5,8 @@
 #include "cmd_balance.h"
 #include "cmd_conf.h"
 #include "cmd_guest.h"
+#include "cmd_sync.h"
+#include "cmd_unit_files.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -419,19 +421,46 @@ static const char *service_name(struct writer *writer, const struct recipe_part 
 	return name;
 }
 
-static void unit_print(struct writer *writer, const char *unit)
+/* Return: @text, the name of @unit with its type. */
+static const char *unit_name(const char *unit, char text[CONF_TEXT_MAX])
 {
 	static const char *const kinds[] = {
 		".service", ".socket", ".target", ".timer", ".mount", ".path",
 	};
 	const char *dot = strrchr(unit, '.'), *suffix = kinds[0];
-	char text[CONF_TEXT_MAX];
 
 	for (size_t i = 0; dot && i < sizeof(kinds) / sizeof(kinds[0]); i++)
 		if (!strcmp(dot, kinds[i]))
 			suffix = "";
-	base_str_print(text, sizeof(text), "%s%s", unit, suffix);
-	line(writer, "  service_unit", text);
+	base_str_print(text, CONF_TEXT_MAX, "%s%s", unit, suffix);
+	return text;
+}
+
+static bool is_on_volume(const struct recipe *recipe, const char *path)
+{
+	each_part(recipe, at)
+		if (at->kind == RECIPE_DIRECTORY && sync_is_below(path, at->text))
+			return true;
+	return false;
+}
+
+static void sync_paths_print(struct writer *writer)
+{
+	json_auto_t *paths = json_object();
+	const char *path, *before = "\n";
+	char unit[CONF_TEXT_MAX];
+	json_t *value;
+
+	each_part(writer->recipe, at)
+		if (at->kind == RECIPE_UNIT)
+			unit_files_find(unit_name(at->text, unit), paths);
+	json_object_foreach(paths, path, value) {
+		if (is_on_volume(writer->recipe, path))
+			continue;
+		conf_out_text(&writer->out, before);
+		line(writer, "sync_path", path);
+		before = "";
+	}
 }
 
 /* The program docker may be Podman's stand-in, so Docker is known by its daemon. */
@@ -459,10 +488,12 @@ static void container_print(struct writer *writer, const struct recipe_part *ser
 
 static void service_print(struct writer *writer, const struct recipe_part *service)
 {
+	char unit[CONF_TEXT_MAX];
+
 	conf_out_text(&writer->out, "\n");
 	line(writer, "service_name", service_name(writer, service));
 	if (service->kind == RECIPE_UNIT) {
-		unit_print(writer, service->text);
+		line(writer, "  service_unit", unit_name(service->text, unit));
 	} else if (service->kind == RECIPE_CONTAINER) {
 		container_print(writer, service);
 	} else if (is_agent(service->kind)) {
@@ -519,6 +550,7 @@ static int file_print(struct writer *writer, const char *placement)
 		if (!code && at->kind == RECIPE_VOLUME)
 			code = volume_print(writer, at);
 	addresses_print(writer);
+	sync_paths_print(writer);
 	each_part(recipe, at)
 		if (is_service(at->kind))
 			service_print(writer, at);

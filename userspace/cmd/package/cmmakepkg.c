@@ -27,7 +27,8 @@ static const struct cmd_help help = {
 	.text =
 	"Writes a package file to FILE or to standard output. It needs no cluster.\n\n"
 	"With these parts, which may be repeated, the file is ready for cmapplyconf:\n\n"
-	"  --unit UNIT         a service that is a systemd unit; also a timer, socket or target\n"
+	"  --unit UNIT         a service that is a systemd unit; also a timer, socket or target.\n"
+	"                      Its software's files in /etc become lines sync_path\n"
 	"  --command LINE      a service that is a command, with its absolute path\n"
 	"  --agent AGENT       a service that is an OCF agent, such as ocf:heartbeat:pgsql\n"
 	"  --container IMAGE   a service that is a container; see containers.rst\n"

@@ -7,14 +7,15 @@ static const struct cmd_help help = {
 	.text =
 	"Compares files and directories of this node with those of the other nodes: content,\n"
 	"mode, owner and group. It prints each difference, and changes nothing. Without\n"
-	"FILE it takes the scripts of the packages; see files.rst. Only root may use it.\n\n"
+	"FILE it takes the packages' scripts and sync_path; see files.rst. Only root may\n"
+	"use it.\n\n"
 	"  -n NODE     only with this node; may be repeated\n"
-	"  -p PACKAGE  the scripts of this package; may be repeated\n"
+	"  -p PACKAGE  the files of this package; may be repeated\n"
 	"  -v          also name what is the same, or left out\n\n"
 	"Exit status: 0 all are the same; 1 a node or a file could not be compared; 2 wrong\n"
 	"options; 3 there are differences.\n",
 	.examples =
-	"  cmcompare                  the scripts of all packages\n"
+	"  cmcompare                  the files of all packages\n"
 	"  cmcompare /etc/nginx /etc/hosts\n",
 };
 

@@ -8,7 +8,6 @@
 
 /* A list reads every file, and the last piece of a copy syncs all of it. */
 #define DISK_S	600
-#define PIECE_S	60
 
 int remote_path(const char *given, char path[BASE_PATH_MAX])
 {
@@ -35,7 +34,8 @@ int remote_list(struct remote_tree *tree, unsigned int flags)
 		"{s:o,s:b,s:b,s:b,s:b}", "path", ipc_bytes_of_text(tree->path),
 		"recursive", flags & REMOTE_RECURSIVE, "follow", flags & REMOTE_FOLLOW,
 		"for_all", flags & REMOTE_FOR_ALL,
-		"digests", flags & REMOTE_DIGESTS), flags & REMOTE_DIGESTS ? DISK_S : PIECE_S);
+		"digests", flags & REMOTE_DIGESTS),
+		flags & REMOTE_DIGESTS ? DISK_S : REMOTE_PIECE_S);
 
 	tree->entries = json_incref(json_object_get(answer, "entries"));
 	if (!answer)
@@ -73,7 +73,7 @@ static json_t *piece_get(const struct remote_tree *from, const json_t *entry, js
 	json_auto_t *answer = remote_call(from->node, "get", utf8_pack(
 		"{s:o,s:O,s:I,s:I}", "path", ipc_bytes_of_text(from->path),
 		"name", json_object_get(entry, "name"), "offset", offset,
-		"size", base_json_int(entry, "size") - offset), PIECE_S);
+		"size", base_json_int(entry, "size") - offset), REMOTE_PIECE_S);
 	json_t *data = json_object_get(answer, "data");
 
 	if (json_string_length(data))
@@ -106,7 +106,8 @@ int remote_copy(const struct remote_tree *from, const json_t *entry, const struc
 		json_decref(data);
 		json_object_update_missing(args, (json_t *)entry);
 		answer = remote_call(to->node, "put", args,
-				     offset < size || size <= IPC_BYTES_PIECE ? PIECE_S : DISK_S);
+				     offset < size || size <= IPC_BYTES_PIECE ?
+				     REMOTE_PIECE_S : DISK_S);
 		if (!answer)
 			return remote_complain(to->node);
 		json_decref(answer);
@@ -132,6 +133,6 @@ int remote_write(struct remote_node *node, const char *path, const char *text, m
 		"{s:s,s:o,s:s,s:s,s:s,s:i,s:I,s:I,s:s,s:i,s:o}", "id", id,
 		"path", ipc_bytes_of_text(path), "type", "file", "user", "0", "group", "0",
 		"mode", (int)mode, "time", (json_int_t)time(NULL), "size", (json_int_t)size,
-		"sha256", digest, "offset", 0, "data", ipc_bytes(text, size)), PIECE_S);
+		"sha256", digest, "offset", 0, "data", ipc_bytes(text, size)), REMOTE_PIECE_S);
 	return answer ? CMD_OK : remote_complain(node);
 }

@@ -5,6 +5,9 @@
 
 #include "cmd_remote.h"
 
+/* The time limit for a piece of a file. */
+#define REMOTE_PIECE_S	60
+
 enum remote_list_flag {
 	REMOTE_RECURSIVE = 1,
 	REMOTE_FOLLOW	 = 2,	/* if the path itself is a symbolic link */

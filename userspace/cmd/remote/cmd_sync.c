@@ -5,13 +5,14 @@
 
 #define LISTED		(REMOTE_RECURSIVE | REMOTE_DIGESTS)
 #define WORDS_MAX	200
+#define FORGET		1000
 
-/* @paths: see sync_scripts_add() */
+/* @paths: see sync_scripts_add(); @named: those of them that stay compared after a copy */
 struct sync {
 	enum sync_mode mode;
 	bool verbose, differs, failed;
 	struct remote remote;
-	json_t *paths;
+	json_t *paths, *named;
 };
 
 /* ---- one file ---- */
@@ -196,17 +197,32 @@ static int source_list(const struct sync *sync, struct remote_tree *ours)
 	return *left_out ? cmd_error("%s: %s", ours->path, left_out) : CMD_OK;
 }
 
+/* Two nodes compare a path if both have it in their lists. */
+static void record(struct sync *sync, const char *path, bool add)
+{
+	remote_each_chosen(&sync->remote, node)
+		if (!node->away)
+			sync->failed |= sync_record_change(node, path, add) != CMD_OK;
+	if (!sync->remote.self->away)
+		sync->failed |= sync_record_change(sync->remote.self, path, add) != CMD_OK;
+}
+
 static void path_sync(struct sync *sync, const char *hex, u64 nodes)
 {
 	struct remote_tree ours = { .node = sync->remote.self };
 
 	base_hex_read(hex, ours.path, strlen(hex) / 2);
-	if (source_list(sync, &ours))
+	if (sync->mode == SYNC_FORGET) {
+		record(sync, ours.path, false);
+	} else if (source_list(sync, &ours)) {
 		sync->failed = true;
-	else
+	} else {
 		remote_each_chosen(&sync->remote, node)
 			if (!node->away && nodes >> (node - sync->remote.node) & 1)
 				node_sync(sync, &ours, node);
+		if (sync->mode == SYNC_COPY && json_object_get(sync->named, hex))
+			record(sync, ours.path, true);
+	}
 	json_decref(ours.entries);
 }
 
@@ -257,6 +273,7 @@ static int paths_add(struct sync *sync, char **given)
 			return CMD_FAILED;
 		base_hex_write(hex, path, strlen(path));
 		utf8_object_set_new(sync->paths, hex, json_integer(-1));
+		utf8_object_set_new(sync->named, hex, json_true());
 	}
 	return CMD_OK;
 }
@@ -270,7 +287,7 @@ static int sync_all(struct sync *sync, char **given, const json_t *packages)
 	    ((!*given || json_array_size(packages)) && packages_add(sync, packages)))
 		return CMD_FAILED;
 	if (!json_object_size(sync->paths))
-		cmd_error("no package runs a script of its own; name the files that you mean");
+		cmd_error("no package has a script or sync_path; name the files that you mean");
 	sync->remote.self->chosen = false;
 	sync->failed = remote_reach(&sync->remote);
 	json_object_foreach(sync->paths, hex, nodes)
@@ -282,12 +299,15 @@ static int sync_all(struct sync *sync, char **given, const json_t *packages)
 int sync_main(int argc, char **argv, enum sync_mode mode, const struct cmd_help *help)
 {
 	const char *options = mode == SYNC_COPY ? "n:p:tv" : "n:p:v";
-	json_auto_t *packages = json_array(), *paths = json_object();
-	struct sync sync = { .mode = mode, .paths = paths };
+	static const struct option longs[] = { { "forget", no_argument, NULL, FORGET }, { } };
+	json_auto_t *packages = json_array(), *paths = json_object(), *named = json_object();
+	struct sync sync = { .mode = mode, .paths = paths, .named = named };
 	struct remote_names names = { 0 };
+	bool forget = false;
 	int option, code;
 
-	while ((option = cmd_option(argc, argv, options, NULL, help)) != -1) {
+	while ((option = cmd_option(argc, argv, options, mode == SYNC_COPY ? longs : NULL,
+				    help)) != -1) {
 		if (option == 'n' && remote_names_add(&names, optarg))
 			return CMD_USAGE;
 		if (option == 'p')
@@ -295,7 +315,12 @@ int sync_main(int argc, char **argv, enum sync_mode mode, const struct cmd_help 
 		if (option == 't')
 			sync.mode = SYNC_PREVIEW;
 		sync.verbose |= option == 'v';
+		forget |= option == FORGET;
 	}
+	if (forget && (optind == argc || sync.mode != SYNC_COPY || json_array_size(packages)))
+		return cmd_usage_error("--forget needs a FILE, and does not go with -p or -t");
+	if (forget)
+		sync.mode = SYNC_FORGET;
 	code = remote_open(&sync.remote, &names) ?: sync_all(&sync, argv + optind, packages);
 	remote_close(&sync.remote);
 	return code;

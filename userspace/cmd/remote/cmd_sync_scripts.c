@@ -8,7 +8,7 @@
 #include <unistd.h>
 #include <conf/conf_item.h>
 
-static bool is_below(const char *path, const char *directory)
+bool sync_is_below(const char *path, const char *directory)
 {
 	size_t length = strlen(directory);
 
@@ -23,7 +23,7 @@ const char *sync_storage_owner(const struct conf *conf, const char *path)
 		const struct conf_item *item = NULL;
 
 		while ((item = conf_item_next(conf, &conf->package[i], item, "fs_directory")))
-			if (is_below(path, conf_text(conf, item->value)))
+			if (sync_is_below(path, conf_text(conf, item->value)))
 				return conf->package[i].name;
 	}
 	return NULL;
@@ -32,8 +32,9 @@ const char *sync_storage_owner(const struct conf *conf, const char *path)
 /* The package manager installs these, and nodes may have different versions during an upgrade. */
 static bool is_system(const char *path)
 {
-	return (is_below(path, "/usr") && !is_below(path, "/usr/local")) ||
-	       is_below(path, "/bin") || is_below(path, "/sbin") || is_below(path, "/lib");
+	return (sync_is_below(path, "/usr") && !sync_is_below(path, "/usr/local")) ||
+	       sync_is_below(path, "/bin") || sync_is_below(path, "/sbin") ||
+	       sync_is_below(path, "/lib");
 }
 
 static bool is_binary(const char *path)
@@ -48,10 +49,12 @@ static bool is_binary(const char *path)
 	return is;
 }
 
+/* @named: the administrator has named the path, so it may be in a directory of the system */
 struct finder {
 	const struct conf *conf;
 	json_t *paths;
 	u64 nodes;
+	bool named;
 };
 
 static void path_add(const struct finder *finder, const char *path)
@@ -59,7 +62,8 @@ static void path_add(const struct finder *finder, const char *path)
 	json_auto_t *hex = ipc_bytes_of_text(path);
 	const char *key = json_string_value(hex);
 
-	if (key && *path == '/' && !is_system(path) && !sync_storage_owner(finder->conf, path))
+	if (key && *path == '/' && (finder->named || !is_system(path)) &&
+	    !sync_storage_owner(finder->conf, path))
 		utf8_object_set_new(finder->paths, key, json_integer(
 			base_json_int(finder->paths, key) | (json_int_t)finder->nodes));
 }
@@ -110,9 +114,18 @@ static void command_add(const struct finder *finder, const char *command)
 		script_add(finder, path);
 }
 
+static void named_add(const struct finder *finder, const char *named)
+{
+	char path[BASE_PATH_MAX];
+
+	if (!remote_path(named, path))
+		script_add(&(struct finder){ finder->conf, finder->paths, finder->nodes, true },
+			   path);
+}
+
 void sync_scripts_add(const struct conf *conf, const struct conf_package *package, json_t *paths)
 {
-	struct finder finder = { conf, paths, 0 };
+	struct finder finder = { .conf = conf, .paths = paths };
 	const struct conf_item *item = NULL;
 	char module[BASE_PATH_MAX];
 
@@ -128,6 +141,8 @@ void sync_scripts_add(const struct conf *conf, const struct conf_package *packag
 			script_add(&finder, conf_text(conf, item->value));
 		if (!strcmp(conf_item_keyword(item), "service_probe"))
 			command_add(&finder, conf_text(conf, item->value));
+		if (!strcmp(conf_item_keyword(item), "sync_path"))
+			named_add(&finder, conf_text(conf, item->value));
 		if (strcmp(conf_item_keyword(item), "module_name"))
 			continue;
 		base_str_print(module, sizeof(module), "%s/%s", cmd_path(CMD_ETC, "modules"),
@@ -139,7 +154,7 @@ void sync_scripts_add(const struct conf *conf, const struct conf_package *packag
 
 void sync_monitors_add(const struct conf *conf, json_t *paths)
 {
-	const struct finder finder = { conf, paths, UINT64_MAX };
+	const struct finder finder = { .conf = conf, .paths = paths, .nodes = UINT64_MAX };
 
 	for (u16 i = 0; i < conf->cluster.monitors.count; i++)
 		command_add(&finder, conf_text(conf, conf->cluster.monitors.entry[i].cmd));

@@ -3,20 +3,22 @@
 #include "cmd_sync.h"
 
 static const struct cmd_help help = {
-	.usage = "[-t] [-v] [-n NODE]... [-p PACKAGE]... [FILE]...",
+	.usage = "[-t] [-v] [-n NODE]... [-p PACKAGE]... [FILE]...\n--forget [-n NODE]... FILE...",
 	.text =
 	"Copies files and directories of this node to the same place on the other nodes, where\n"
 	"cmcompare finds them missing or different, and names each. It deletes nothing. Without\n"
-	"FILE it takes the scripts of the packages; see files.rst. A file is replaced in one\n"
-	"step, when its copy is complete. The cluster need not run. Only root may use it.\n\n"
+	"FILE it takes the packages' scripts and sync_path; see files.rst. The nodes go on\n"
+	"comparing each FILE. A file is replaced in one step, when its copy is complete. The\n"
+	"cluster need not run. Only root may use it.\n\n"
 	"  -n NODE     only to this node; may be repeated\n"
-	"  -p PACKAGE  the scripts of this package; may be repeated\n"
+	"  -p PACKAGE  the files of this package; may be repeated\n"
 	"  -t          only say what would be copied\n"
-	"  -v          also name what is the same, or left out\n\n"
+	"  -v          also name what is the same, or left out\n"
+	"  --forget    copy nothing, and let the nodes stop comparing FILE\n\n"
 	"Exit status: 0 done; 1 a node or a file has failed, and the others are done; 2 wrong\n"
 	"options; 3 with -t: something would be copied.\n",
 	.examples =
-	"  cmsync                     the scripts of all packages\n"
+	"  cmsync                     the files of all packages\n"
 	"  cmsync /etc/nginx /opt/web.sh\n",
 };
 

@@ -206,6 +206,8 @@ static void scripts(struct expose *out, const struct omd_view *view, const json_
 
 		json_object_foreach(json_object_get(findings, "scripts"), path, digest)
 			sum += (u32)strtoull(json_string_value(digest) ?: "", NULL, 16);
+		json_object_foreach(json_object_get(findings, "trees"), path, digest)
+			sum += (u32)strtoull(base_json_text(digest, "digest"), NULL, 16);
 		if (sum && !base_json_int(findings, "errors") &&
 		    !base_json_is(package, "state", "maintenance"))
 			expose_sample(out, labels, sum);

@@ -10,6 +10,7 @@
 
 #include <base/base_json.h>
 #include <base/base_log.h>
+#include <installed/installed_tree.h>
 #include <ipc/ipc_bytes.h>
 #include <ipc/ipc_job.h>
 
@@ -20,11 +21,8 @@
 #define EXECD_ABANDONED_S	60
 #define EXECD_SHA256_SIZE	32
 
-/* @etc, @run, @state: Tocsin's own directories, without symbolic links */
 struct execd {
-	const char *etc;
-	const char *run;
-	const char *state;
+	struct installed_dirs dirs;
 	sd_event *event;
 	struct ipc_server *server;
 	struct ipc_jobs *jobs;
@@ -63,13 +61,6 @@ int execd_place_open(struct ipc_job *job, struct execd_place *place);
 int execd_place_fail(struct ipc_job *job, const struct execd_place *place, int error);
 /* Its path without symbolic links. Return: 0 or -errno. */
 int execd_place_real(const struct execd_place *place, char real[BASE_PATH_MAX]);
-
-/* Does the cluster keep this file itself, so that a copy would do harm? */
-bool execd_is_kept(const struct execd *daemon, const char *real);
-/* Does it usually differ from node to node? */
-bool execd_is_personal(const struct execd *daemon, const char *real);
-/* Does it tell the nodes apart, so that no two may have the same? */
-bool execd_is_identity(const char *real);
 
 /* ---- cmexecd_label.c ---- */
 

@@ -33,31 +33,16 @@ static json_t *group_of(gid_t gid)
 	return found ? utf8_string(found->gr_name) : utf8_sprintf("%u", (unsigned int)gid);
 }
 
-static bool is_mount_point(const char *path)
-{
-	struct statx st;
-
-	return !statx(AT_FDCWD, path, AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT, 0, &st) &&
-	       st.stx_attributes & STATX_ATTR_MOUNT_ROOT;
-}
-
-/* Why a file is not copied with the directory that it is in; NULL: it is. */
+/* Why a file is not copied; NULL: it is. Fewer rules apply to the one that was named. */
 static const char *why_left_out(const struct ipc_job *job, const FTSENT *file, const char *real)
 {
 	const struct execd *daemon = job->arg;
 	mode_t mode = file->fts_statp->st_mode;
 
-	if (!S_ISREG(mode) && !S_ISDIR(mode) && !S_ISLNK(mode))
-		return "it is no file, directory or symbolic link";
-	if ((file->fts_level || base_json_flag(job->args, "for_all")) && execd_is_identity(real))
-		return "it identifies its node, so each needs its own";
-	if (!file->fts_level)
-		return NULL;
-	if (execd_is_kept(daemon, real))
-		return "the cluster keeps it itself";
-	if (execd_is_personal(daemon, real))
-		return "each node has its own";
-	return is_mount_point(file->fts_path) ? "it is a mount point" : NULL;
+	if (file->fts_level || (!S_ISREG(mode) && !S_ISDIR(mode) && !S_ISLNK(mode)) ||
+	    (base_json_flag(job->args, "for_all") && installed_is_identity(real)))
+		return installed_left_out(&daemon->dirs, real, mode);
+	return NULL;
 }
 
 static json_t *entry_of(const FTSENT *file, const char *name, const char *left_out)

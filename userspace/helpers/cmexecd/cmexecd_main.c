@@ -77,7 +77,7 @@ static int serve(struct execd *daemon)
 		.arg = daemon,
 	};
 
-	base_str_print(path, sizeof(path), "%s/cmexecd.sock", daemon->run);
+	base_str_print(path, sizeof(path), "%s/cmexecd.sock", daemon->dirs.run);
 	return ipc_server_create(&config, &daemon->server);
 }
 
@@ -117,12 +117,12 @@ static void environment_set(void)
 int main(int argc, char **argv)
 {
 	static struct execd daemon = {
-		.etc = "/etc/tocsin", .run = "/run/tocsin", .state = "/var/lib/tocsin",
+		.dirs = { .etc = "/etc/tocsin", .run = "/run/tocsin", .state = "/var/lib/tocsin" },
 	};
 	const struct base_option known[] = {
-		{ "etc", &daemon.etc, NULL },
-		{ "run", &daemon.run, NULL },
-		{ "state", &daemon.state, NULL },
+		{ "etc", &daemon.dirs.etc, NULL },
+		{ "run", &daemon.dirs.run, NULL },
+		{ "state", &daemon.dirs.state, NULL },
 		{ }
 	};
 	int code;

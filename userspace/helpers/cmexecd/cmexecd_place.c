@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Which file a request means, and which files are not for copying. */
+/* Which file a request means. */
 #include "cmexecd.h"
 
 #include <fcntl.h>
-#include <fnmatch.h>
-#include <ipc/token.h>
 #include <unistd.h>
 
 #define DIRECTORY	(O_RDONLY | O_DIRECTORY | O_CLOEXEC)
@@ -67,50 +65,4 @@ int execd_place_real(const struct execd_place *place, char real[BASE_PATH_MAX])
 		length = 0;
 	base_str_print(real + length, BASE_PATH_MAX - (size_t)length, "/%s", place->leaf);
 	return 0;
-}
-
-static bool matches(const char *directory, const char *pattern, const char *real)
-{
-	size_t length = strlen(directory);
-
-	return !strncmp(real, directory, length) && !fnmatch(pattern, real + length, 0);
-}
-
-/* A copy of a node's votes, or a configuration that no node has agreed to, can split a cluster. */
-bool execd_is_kept(const struct execd *daemon, const char *real)
-{
-	return !strcmp(real, daemon->state) || matches(daemon->state, "/*", real) ||
-	       !strcmp(real, daemon->run) || matches(daemon->run, "/*", real) ||
-	       matches(daemon->etc, "/cmclconfig*", real) || matches(daemon->etc, "/key", real) ||
-	       matches(daemon->etc, "/key.*", real) ||
-	       matches(daemon->etc, "/guarded", real) || matches(daemon->etc, "/guarded/*", real) ||
-	       matches(daemon->etc, "/" TOKEN_FILE TOKEN_SHARED, real) ||
-	       matches(daemon->etc, "/" TOKEN_FILE TOKEN_LOCK, real);
-}
-
-bool execd_is_personal(const struct execd *daemon, const char *real)
-{
-	static const char *const files[] = {
-		"/tocsin.conf", "/cmomd.crt", "/cmomd.key", "/tokens", "/qs_authfile",
-		"/cmomd.next",
-	};
-
-	for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++)
-		if (matches(daemon->etc, files[i], real))
-			return true;
-	return false;
-}
-
-/* With one LVM system ID or initiator name, nothing keeps two nodes from writing to a disk. */
-bool execd_is_identity(const char *real)
-{
-	static const char *const files[] = {
-		"/etc/hostname", "/etc/machine-id", "/etc/lvm/lvmlocal.conf",
-		"/etc/iscsi/initiatorname.iscsi", "/etc/nvme/hostnqn", "/etc/nvme/hostid",
-	};
-
-	for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++)
-		if (!strcmp(real, files[i]))
-			return true;
-	return false;
 }

@@ -87,7 +87,7 @@ static int place_check(struct ipc_job *job, const struct copy *copy)
 
 	if (err)
 		return execd_place_fail(job, place, err);
-	if (execd_is_kept(copy->daemon, real))
+	if (installed_is_kept(&copy->daemon->dirs, real))
 		return ipc_job_fail(job, EPERM,
 				    "%.500s is not written: the cluster keeps it itself",
 				    place->path);

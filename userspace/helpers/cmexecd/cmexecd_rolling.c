@@ -14,7 +14,7 @@ static bool is_led_here(const struct execd *daemon)
 	bool held;
 	int fd;
 
-	base_str_print(path, sizeof(path), "%s/rolling.lock", daemon->run);
+	base_str_print(path, sizeof(path), "%s/rolling.lock", daemon->dirs.run);
 	fd = open(path, O_RDONLY | O_CLOEXEC);
 	if (fd < 0)
 		return errno != ENOENT;
@@ -32,7 +32,7 @@ static void summary_put(const struct execd *daemon, const json_t *record)
 		"stopped_at", json_object_get(record, "failed_on") ? node : NULL);
 	char path[BASE_PATH_MAX], *text = json_dumps(summary, JSON_COMPACT);
 
-	base_str_print(path, sizeof(path), "%s/rolling.summary", daemon->run);
+	base_str_print(path, sizeof(path), "%s/rolling.summary", daemon->dirs.run);
 	if (text)
 		base_file_write(path, text, strlen(text), 0600);
 	free(text);
@@ -43,10 +43,10 @@ void execd_rolling_recall(const struct execd *daemon)
 	json_auto_t *record = NULL;
 	char path[BASE_PATH_MAX];
 
-	base_str_print(path, sizeof(path), "%s/rolling.summary", daemon->run);
+	base_str_print(path, sizeof(path), "%s/rolling.summary", daemon->dirs.run);
 	if (!access(path, F_OK))
 		return;
-	base_str_print(path, sizeof(path), "%s/rolling", daemon->state);
+	base_str_print(path, sizeof(path), "%s/rolling", daemon->dirs.state);
 	record = json_load_file(path, 0, NULL);
 	if (record)
 		summary_put(daemon, record);
@@ -89,7 +89,7 @@ static void run_rolling(struct ipc_job *job)
 	const struct execd *daemon = job->arg;
 	char path[BASE_PATH_MAX];
 
-	base_str_print(path, sizeof(path), "%s/rolling", daemon->state);
+	base_str_print(path, sizeof(path), "%s/rolling", daemon->dirs.state);
 	if (record)
 		put(job, path, record);
 	else

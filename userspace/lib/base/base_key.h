@@ -34,6 +34,7 @@ struct base_key {
 #define BASE_KEY_CONFIGURATION	"configuration"		/* cmclconfd, TCP 5302 */
 #define BASE_KEY_QUORUM_SERVER	"quorum-server"		/* qs, TCP 1238 */
 #define BASE_KEY_TWIN		"twin"			/* cmcld, Ethernet */
+#define BASE_KEY_FILES		"files"			/* cmclconfd, digests of files */
 
 /**
  * base_key_read - read and check a key file

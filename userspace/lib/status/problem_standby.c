@@ -4,6 +4,8 @@
 #include "reports.h"
 #include "status_drift.h"
 
+#include <conf/conf.h>
+
 #define TEXT_MAX	1024
 
 const json_t *problem_findings(const struct problem_search *search, const json_t *package,
@@ -78,6 +80,27 @@ static void find_differences(const struct problem_search *search, const json_t *
 		problem_add(search, "standby_differs", name, own.name, own.name,
 			    base_json_text(drift, "why"), .remedy = base_json_text(drift, "remedy"),
 			    .command = base_json_text(drift, "command"));
+}
+
+static void find_synced(const struct problem_search *search)
+{
+	struct status_drift_node members[CONF_NODES_MAX];
+	const json_t *node;
+	size_t at, count = 0;
+
+	json_array_foreach(json_object_get(search->status, "nodes"), at, node)
+		if (count < CONF_NODES_MAX &&
+		    problem_is_member(search, base_json_text(node, "name")))
+			members[count++] = drift_node(search, node);
+	for (at = 0; at < count; at++) {
+		json_auto_t *drift = status_drift_synced(members, count, at);
+
+		if (drift)
+			problem_add(search, "node_differs", members[at].name,
+				    .why = base_json_text(drift, "why"),
+				    .remedy = base_json_text(drift, "remedy"),
+				    .command = base_json_text(drift, "command"));
+	}
 }
 
 /* The node's report may be some seconds older than the status. */
@@ -165,6 +188,7 @@ void problem_find_standbys(const struct problem_search *search)
 	if (!search->reports)
 		return;
 	find_rolling(search);
+	find_synced(search);
 	json_array_foreach(json_object_get(search->own, "nodes"), i, node)
 		if (base_json_is(node, "state", "running") &&
 		    is_silent(search, base_json_text(node, "name")))

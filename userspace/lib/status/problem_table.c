@@ -194,6 +194,11 @@ const struct problem_row problem_table[] = {
 	  "systemctl restart tocsin-cmclconfd",
 	  "It is not known whether this member could start its packages, or what other problems "
 	  "it has. The configuration cannot be changed." },
+	{ "node_differs", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
+	  "{object} differs in what cmsync has copied",
+	  "Run cmsync with that path on the node that has the right version.", "",
+	  "A path that was once given to cmsync is no longer the same on the members. If that is "
+	  "intended, end its comparison with cmsync --forget." },
 	{ "timer_not_armed", PROBLEM_CRITICAL, "node", TAKEOVER_DOUBTFUL, 0,
 	  "The safety timer of {object} is not armed", "Read why on {object}.",
 	  "journalctl -t cmcld",
@@ -486,8 +491,8 @@ const struct problem_row problem_table[] = {
 	{ "standby_differs", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "{object} would start differently on {part}",
 	  "Run cmsync -p {object} on the node that has the right version.", "",
-	  "A script, module or unit of the package, or the number of a user or group that uses its "
-	  "files, differs from that on the node where the package runs." },
+	  "A script, module, unit or sync_path of the package, or the number of a user or group "
+	  "that uses its files, differs from that on the node where the package runs." },
 	{ "move_waits", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "the automatic move of {object} to {part} waits",
 	  "Run cmsync -p {object} on the node that has the right version.", "",

@@ -19,4 +19,11 @@ struct status_drift_node {
 json_t *status_drift_find(const char *package, const struct status_drift_node *own,
 			  const struct status_drift_node *model);
 
+/**
+ * status_drift_synced - how @nodes[@own] differs in the paths that cmsync has copied
+ * Of two nodes, the one with the older file differs. If the times do not tell, the later one does.
+ * Return: as status_drift_find().
+ */
+json_t *status_drift_synced(const struct status_drift_node *nodes, size_t count, size_t own);
+
 #endif

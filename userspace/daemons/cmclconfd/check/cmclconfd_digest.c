@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_digest.h"
 #include "cmclconfd_store.h"
+#include "cmclconfd_tree.h"
 #include "cmclconfd_verify.h"
 
 #include <dirent.h>
@@ -106,6 +107,7 @@ json_t *clconfd_digest_paths(const struct clconfd *daemon, const struct conf *co
 
 	json_object_foreach(paths, path, optional)
 		json_array_append_new(list, utf8_string(path));
+	clconfd_trees_watch(daemon, conf, package, list);
 	return list;
 }
 
@@ -164,4 +166,5 @@ void clconfd_digest_add(json_t *findings, const struct clconfd *daemon, const st
 		file_add(scripts, details, path, json_is_true(optional));
 	json_object_set_new(findings, "scripts", scripts);
 	json_object_set_new(findings, "details", details);
+	json_object_set_new(findings, "trees", clconfd_trees(daemon, conf, package));
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The files of a package that have to be the same on its nodes: scripts, modules and units. */
+/* The files of a package that have to be the same on its nodes: scripts, units, sync_path. */
 #ifndef CMCLCONFD_DIGEST_H
 #define CMCLCONFD_DIGEST_H
 
@@ -9,7 +9,7 @@
 json_t *clconfd_digest_paths(const struct clconfd *daemon, const struct conf *conf,
 			     const struct conf_package *package);
 
-/* Reads the files, and sets "scripts" and "details" of @findings (local-sockets.rst). */
+/* Reads the files, and sets "scripts", "details" and "trees" of @findings (local-sockets.rst). */
 void clconfd_digest_add(json_t *findings, const struct clconfd *daemon, const struct conf *conf,
 			const struct conf_package *package);
 

@@ -10,6 +10,7 @@
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_standby.h"
 #include "cmclconfd_store.h"
+#include "cmclconfd_tree.h"
 #include "cmclconfd_upkeep.h"
 #include "cmclconfd_verify.h"
 #include "cmclconfd_watch.h"
@@ -42,11 +43,11 @@
 
 /*
  * @findings: by package; @complete: each has had its turn since this daemon started;
- * @waits: see clconfd_agree_turn()
+ * @waits: see clconfd_agree_turn(); @synced: see clconfd_trees()
  */
 static struct {
 	pthread_mutex_t lock;
-	json_t *findings, *local_accounts, *waits;
+	json_t *findings, *local_accounts, *waits, *synced;
 	bool complete;
 	atomic_bool renew;
 	bool started;
@@ -58,6 +59,7 @@ static struct {
  * @plans: by package of this node: files to watch, their stamp at the last check, here (it was
  *	on this node then), failed, due_ns, untold (cmcld lacks the verdict), accounts
  *	(see clconfd_accounts_matter())
+ * @synced: a plan with files, stamp and due_ns for the paths that cmsync has copied
  * @agreed: see struct clconfd_agree
  * @has_choice: a failback or a preference may move a package to this node
  * @busy: see BUSY_PACKAGES
@@ -67,7 +69,7 @@ static struct {
 struct standby {
 	const struct clconfd *daemon;
 	u64 conf_stamp;
-	json_t *plans, *status, *agreed;
+	json_t *plans, *synced, *status, *agreed;
 	bool has_choice, busy;
 	struct conf *conf;
 	char incarnation[CLCONFD_ID_MAX];
@@ -172,6 +174,7 @@ void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
 			   "installed", clconfd_installed_version(), "rolling", rolling);
 	json_object_set_new(answer, "local_accounts", json_deep_copy(shared.local_accounts));
 	json_object_set_new(answer, "waits", json_deep_copy(shared.waits));
+	json_object_set_new(answer, "synced", json_deep_copy(shared.synced));
 	pthread_mutex_unlock(&shared.lock);
 	json_object_set_new(answer, "unsupported_calls", clconfd_calls_list(arg));
 	json_object_set_new(answer, "guest_problems", clconfd_guest_problems_list(arg));
@@ -297,7 +300,7 @@ static u64 cpu_ns(void)
 
 static json_int_t due_ns(const struct standby *standby, u64 cost_ns, bool failed)
 {
-	u64 wait_ns = cost_ns * SHARE * json_object_size(standby->plans);
+	u64 wait_ns = cost_ns * SHARE * (json_object_size(standby->plans) ?: 1);
 	u64 most_ns = failed ? SOON_NS : AGAIN_NS;
 
 	wait_ns = wait_ns < OFTEN_NS ? OFTEN_NS : wait_ns;
@@ -355,6 +358,34 @@ static bool check_if_due(struct standby *standby, const char *name, json_t *plan
 		tell(standby, name, plan);
 	publish(name, findings);
 	return true;
+}
+
+/* Reads the paths that cmsync has copied, if they have changed or are due. */
+static void synced_check(struct standby *standby, bool renew)
+{
+	json_int_t stamp = files_stamp(standby->synced);
+	json_t *files, *trees;
+	u64 begin_ns;
+
+	if (!renew && stamp == base_json_int(standby->synced, "stamp") &&
+	    base_clock_ns() < (u64)base_json_int(standby->synced, "due_ns"))
+		return;
+	if (!conf_load(standby))
+		return;
+	begin_ns = cpu_ns();
+	files = json_array();
+	clconfd_trees_watch(standby->daemon, standby->conf, NULL, files);
+	json_object_set_new(standby->synced, "files", files);
+	stamp = files_stamp(standby->synced);
+	trees = clconfd_trees(standby->daemon, standby->conf, NULL);
+	json_object_update_new(standby->synced, utf8_pack(
+		"{s:I, s:I}", "stamp", stamp, "due_ns", !json_object_size(trees) ?
+		(json_int_t)(base_clock_ns() + AGAIN_NS) :
+		due_ns(standby, cpu_ns() - begin_ns, false)));
+	pthread_mutex_lock(&shared.lock);
+	json_decref(shared.synced);
+	shared.synced = trees;
+	pthread_mutex_unlock(&shared.lock);
 }
 
 static const json_t *self_of(const json_t *status)
@@ -423,6 +454,7 @@ static void turn(struct standby *standby, u64 *pause_ns)
 		tell(standby, name, plan);
 	publish_only(standby->plans);
 	files_compare(standby, *pause_ns);
+	synced_check(standby, renew);
 	if (standby->has_choice && *pause_ns == LOOK_NS &&
 	    base_json_flag(self_of(standby->status), "standby"))
 		*pause_ns = JOIN_NS;
@@ -430,7 +462,9 @@ static void turn(struct standby *standby, u64 *pause_ns)
 
 static void *run(void *arg)
 {
-	struct standby standby = { .daemon = arg, .agreed = json_object() };
+	struct standby standby = {
+		.daemon = arg, .synced = json_object(), .agreed = json_object(),
+	};
 
 	/* Of this thread only, and of the programs that it starts. */
 	setpriority(PRIO_PROCESS, (id_t)gettid(), NICE);

@@ -253,6 +253,20 @@ bool clconfd_runs_on(const struct conf_package *package, const struct conf_node 
 	return false;
 }
 
+/* A misspelt path would be missing on all nodes, which is no difference. */
+static void check_sync_path(struct verify *verify, const char *owner, const char *path)
+{
+	const char *directory = assist_path_provided(verify->conf, verify->package, path);
+	char advice[CLCONFD_TEXT_MAX];
+
+	if (directory)
+		say(verify, "warning", "%s: sync_path %s is not compared, because it moves with "
+		    "the file system %s; remove the line", owner, path, directory);
+	else if (access(path, F_OK))
+		say(verify, "warning", "%s: sync_path %s: %s; correct the line, or %s", owner, path,
+		    strerror(errno), clconfd_advice_copy(path, advice));
+}
+
 static void check_package(struct verify *verify, const struct conf_package *package)
 {
 	const struct conf *conf = verify->conf;
@@ -282,6 +296,8 @@ static void check_package(struct verify *verify, const struct conf_package *pack
 				      conf_text(conf, item->value));
 	while ((item = conf_item_next(conf, package, item, "module_name")))
 		check_module(verify, owner, conf_text(conf, item->value));
+	while (!verify->programs && (item = conf_item_next(conf, package, item, "sync_path")))
+		check_sync_path(verify, owner, conf_text(conf, item->value));
 }
 
 /* ---- validate ---- */

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_host.h"
+#include "cmclconfd_digest.h"
 #include "cmclconfd_facts.h"
 #include "cmclconfd_kernels.h"
 #include "cmclconfd_links.h"
@@ -7,13 +8,13 @@
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_standby.h"
 #include "cmclconfd_store.h"
+#include "cmclconfd_tree.h"
+#include "cmclconfd_verify.h"
 
-#include <gnutls/crypto.h>
 #include <stdlib.h>
 #include <time.h>
 #include <unistd.h>
 #include <conf/conf_dirs.h>
-#include <conf/conf_item.h>
 #include <storage/lvm.h>
 #include <net/net.h>
 
@@ -55,45 +56,32 @@ static bool port_bound(const char *table, unsigned int wanted)
 	return bound;
 }
 
-static void script_add(json_t *all, const char *script)
-{
-	char hex[17], *text;
-	u8 digest[32];
-	ssize_t size;
-
-	if (!*script || json_object_get(all, script))
-		return;
-	size = base_file_read(script, CLCONFD_FILE_MAX, &text);
-	if (size < 0)
-		return;
-	if (!gnutls_hash_fast(GNUTLS_DIG_SHA256, text, (size_t)size, digest)) {
-		base_hex_write(hex, digest, sizeof(hex) / 2);
-		utf8_object_set_new(all, script, utf8_string(hex));
-	}
-	free(text);
-}
-
-/* Facts about the scripts and ports that the configuration names. */
+/* Facts about the ports that the configuration names. */
 static json_t *configured(const struct conf *conf)
 {
-	json_t *scripts = json_object();
 	u16 port = conf->cluster.heartbeat_port;
 
-	for (u16 i = 0; i < conf->package_count; i++) {
-		const struct conf_package *package = &conf->package[i];
-		const struct conf_item *item = NULL;
-
-		script_add(scripts, conf_text(conf, package->run_script));
-		script_add(scripts, conf_text(conf, package->halt_script));
-		while ((item = conf_item_next(conf, package, item, NULL)))
-			if (conf_item_is_script(item))
-				script_add(scripts, conf_text(conf, item->value));
-	}
-	return utf8_pack("{s:o, s:b, s:b}", "scripts", scripts,
-			 "udp_bound", port_bound("udp", port) ||
-				      port_bound("udp6", port),
+	return utf8_pack("{s:b, s:b}",
+			 "udp_bound", port_bound("udp", port) || port_bound("udp6", port),
 			 "tcp_bound", port_bound("tcp", NET_PORT_SESSION) ||
 				      port_bound("tcp6", NET_PORT_SESSION));
+}
+
+/* The digests that "standby" has, but read now, and also while the cluster is halted. */
+static json_t *files(const struct clconfd *daemon, const struct conf *conf)
+{
+	const struct clconfd_check all = { .daemon = daemon, .conf = conf };
+	const struct conf_package *package = NULL;
+	json_t *packages = json_object();
+
+	while ((package = clconfd_check_next(&all, package))) {
+		json_t *findings = json_object();
+
+		clconfd_digest_add(findings, daemon, conf, package);
+		utf8_object_set_new(packages, package->name, findings);
+	}
+	return utf8_pack("{s:o, s:o}", "packages", packages,
+			 "synced", clconfd_trees(daemon, conf, NULL));
 }
 
 /* The crash kernel lacks the options with which it reboots when it hangs. */
@@ -184,6 +172,8 @@ static void run_host(struct ipc_job *job)
 	struct conf *conf = clconfd_store_conf(clconfd_of(job));
 
 	job->result = host_facts(conf);
+	if (conf)
+		json_object_set_new(job->result, "files", files(clconfd_of(job), conf));
 	json_object_update_new(job->result, clconfd_state(clconfd_of(job)));
 	json_object_set_new(job->result, "lvm", lvm_settings());
 	json_object_set_new(job->result, "time", json_integer(time(NULL)));

@@ -326,6 +326,10 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_SCRIPT_LEAVES] = {
 		"A mount or an address that a script or module adds, and that may stay after a "
 		"halt. A directory includes the mounts below it." },
+	[CONF_TAG_SYNC_PATH] = {
+		"A file or directory that must be the same on the package's nodes, such as "
+		"/etc/nginx. The nodes compare it, cmsync copies it, and cmgetconf --save saves "
+		"it." },
 	[CONF_TAG_UNCONFINED] = {
 		"Lets the package's scripts and commands reach systemd, D-Bus and the container "
 		"engines. The cluster can neither guard nor check what they start there. "

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "installed_tree.h"
+
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <fts.h>
+#include <stdlib.h>
+#include <ipc/token.h>
+
+static bool matches(const char *directory, const char *pattern, const char *real)
+{
+	size_t length = strlen(directory);
+
+	return !strncmp(real, directory, length) && !fnmatch(pattern, real + length, 0);
+}
+
+/* A copy of a node's votes, or a configuration that no node has agreed to, can split a cluster. */
+bool installed_is_kept(const struct installed_dirs *dirs, const char *real)
+{
+	return !strcmp(real, dirs->state) || matches(dirs->state, "/*", real) ||
+	       !strcmp(real, dirs->run) || matches(dirs->run, "/*", real) ||
+	       matches(dirs->etc, "/cmclconfig*", real) || matches(dirs->etc, "/key", real) ||
+	       matches(dirs->etc, "/key.*", real) ||
+	       matches(dirs->etc, "/guarded", real) || matches(dirs->etc, "/guarded/*", real) ||
+	       matches(dirs->etc, "/" TOKEN_FILE TOKEN_SHARED, real) ||
+	       matches(dirs->etc, "/" TOKEN_FILE TOKEN_LOCK, real);
+}
+
+/* Does it usually differ from node to node? */
+static bool is_personal(const struct installed_dirs *dirs, const char *real)
+{
+	static const char *const files[] = {
+		"/tocsin.conf", "/cmomd.crt", "/cmomd.key", "/tokens", "/qs_authfile",
+		"/cmomd.next", "/" INSTALLED_SYNCED,
+	};
+
+	for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++)
+		if (matches(dirs->etc, files[i], real))
+			return true;
+	return false;
+}
+
+/* With one LVM system ID or initiator name, nothing keeps two nodes from writing to a disk. */
+bool installed_is_identity(const char *real)
+{
+	static const char *const files[] = {
+		"/etc/hostname", "/etc/machine-id", "/etc/lvm/lvmlocal.conf",
+		"/etc/iscsi/initiatorname.iscsi", "/etc/nvme/hostnqn", "/etc/nvme/hostid",
+	};
+
+	for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++)
+		if (!strcmp(real, files[i]))
+			return true;
+	return false;
+}
+
+static bool is_mount_point(const char *path)
+{
+	struct statx st;
+
+	return !statx(AT_FDCWD, path, AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT, 0, &st) &&
+	       st.stx_attributes & STATX_ATTR_MOUNT_ROOT;
+}
+
+static bool is_special(mode_t mode)
+{
+	return !S_ISREG(mode) && !S_ISDIR(mode) && !S_ISLNK(mode);
+}
+
+const char *installed_left_out(const struct installed_dirs *dirs, const char *real, mode_t mode)
+{
+	if (is_special(mode))
+		return "it is no file, directory or symbolic link";
+	if (installed_is_identity(real))
+		return "it identifies its node, so each needs its own";
+	if (installed_is_kept(dirs, real))
+		return "the cluster keeps it itself";
+	if (is_personal(dirs, real))
+		return "each node has its own";
+	return is_mount_point(real) ? "it is a mount point" : NULL;
+}
+
+static int by_name(const FTSENT **a, const FTSENT **b)
+{
+	return strcmp((*a)->fts_name, (*b)->fts_name);
+}
+
+/* A file that is named is copied even if it is personal, or a mount point. */
+static bool is_shared(const struct installed_dirs *dirs, const FTSENT *file, const char *real)
+{
+	if (file->fts_level)
+		return !installed_left_out(dirs, real, file->fts_statp->st_mode);
+	return !is_special(file->fts_statp->st_mode) && !installed_is_identity(real) &&
+	       !installed_is_kept(dirs, real);
+}
+
+void installed_tree_walk(const struct installed_dirs *dirs, const char *top,
+			 installed_visit_t *visit, void *arg)
+{
+	char *roots[] = { (char *)top, NULL }, real[2 * BASE_PATH_MAX], *base = realpath(top, NULL);
+	FTS *tree = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, by_name);
+	size_t skipped = strcmp(top, "/") ? strlen(top) : 0;
+	FTSENT *file;
+
+	while (tree && (file = fts_read(tree))) {
+		if (file->fts_info == FTS_DP || file->fts_errno)
+			continue;
+		base_str_print(real, sizeof(real), "%s%s", base && skipped ? base : "",
+			       file->fts_path + skipped);
+		if (!is_shared(dirs, file, real) || !visit(arg, file->fts_path, file->fts_statp))
+			fts_set(tree, file, FTS_SKIP);
+	}
+	if (tree)
+		fts_close(tree);
+	free(base);
+}
