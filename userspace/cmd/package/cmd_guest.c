@@ -9,6 +9,7 @@
 
 #include <base/child.h>
 #include <conf/conf_agent.h>
+#include <conf/conf_dirs.h>
 #include <conf/conf_out.h>
 
 #define PARTS_MAX	32768
@@ -86,7 +87,9 @@ static int parts_ask(const char *domain, struct conf_out *out, const char *cold)
 
 	base_str_print(agent, sizeof(agent), "%s/resource.d/tocsin/guest",
 		       getenv("OCF_ROOT") ?: "/usr/lib/ocf");
-	code = setenv("OCF_RESKEY_domain", domain, 1) ? -errno : child_exec(&run, argv, NULL);
+	code = setenv("OCF_RESKEY_domain", domain, 1) ||
+	       setenv("TOCSIN_HELPER", CONF_DIR_LIBEXEC "/cmservice", 0) ? -errno :
+	       child_exec(&run, argv, NULL);
 	if (!code)
 		parts_print(out, run.output, cold);
 	free(run.output);

@@ -49,7 +49,7 @@ struct service {
 	u64 memory_bytes, cpu_percent;
 	bool start_given, halt_given, monitor_given, trust_stop;
 	u64 notify_ns;
-	bool has_storage, stop_failed, cleaned, promotable, unit_began, starts_named;
+	bool has_storage, may_mount, stop_failed, cleaned, promotable, unit_began, starts_named;
 	bool tells_accounts, unready, confined;
 	int ready_fd;
 	int pidfd;

@@ -23,8 +23,11 @@ static void say(json_t *faults, const char *severity, const char *format, ...)
 	va_end(args);
 }
 
-/* Might an earlier step provide files, an address or a server that the service at @word needs? */
-static bool has_forerunner(const struct assist_package *package, u16 word)
+/*
+ * Might an earlier step provide files, an address or a server that the service at @word needs?
+ * @storage: the kinds of storage that count
+ */
+static bool has_forerunner(const struct assist_package *package, u16 word, u16 storage)
 {
 	static const char *const types[] = {
 		"pre", "external", "run_script", "service", "primary_of", "address", "module",
@@ -33,7 +36,7 @@ static bool has_forerunner(const struct assist_package *package, u16 word)
 	for (u16 at = 0; at < word; at++)
 		for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++)
 			if (assist_step_value(package, at, types[i]) ||
-			    assist_step_storage(package, at, CONF_STORAGE_DATA))
+			    assist_step_storage(package, at, storage))
 				return true;
 	return false;
 }
@@ -58,8 +61,10 @@ static void check(const struct assist_package *package, u16 word, bool depends, 
 
 	assist_helper_path(helper, sizeof(helper));
 	assist_environment_service(&env, package, word);
-	if (depends || has_forerunner(package, word))
+	if (depends || has_forerunner(package, word, CONF_STORAGE_DATA))
 		assist_environment_add(&env, ASSIST_DETAIL "storage=yes");
+	if (depends || has_forerunner(package, word, CONF_STORAGE_FS))
+		assist_environment_add(&env, ASSIST_DETAIL "mounts=yes");
 	if (accounts)
 		assist_environment_add(&env, ASSIST_DETAIL "accounts=yes");
 	code = env ? child_exec(&child, argv, (const char *const *)env) : -ENOMEM;

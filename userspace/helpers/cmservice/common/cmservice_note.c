@@ -55,6 +55,7 @@ static void details_read(struct service *service)
 			      (service->agent &&
 			       conf_agent_has(service->agent, CONF_AGENT_OUTLASTS_STOP));
 	service->has_storage = detail(service, "storage");
+	service->may_mount = detail(service, "mounts");
 	service->confined = detail(service, "confined");
 	service->tells_accounts = detail(service, "accounts");
 	service->start_ns = time_ns(service, "service_start_timeout", CONF_SERVICE_START_S);

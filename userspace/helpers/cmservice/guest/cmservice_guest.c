@@ -33,6 +33,7 @@ static bool variables_export(const struct service *service)
 		base_str_print(freeze, sizeof(freeze), "%s" ASSIST_FREEZE_SUFFIX, service->note);
 	return !setenv("TOCSIN_HELPER", helper, 1) && !setenv("TOCSIN_FREEZE", freeze, 1) &&
 	       !setenv("TOCSIN_CGROUPS", assist_cgroup_root(), 1) &&
+	       !setenv("TOCSIN_MOUNTS", service->may_mount ? "yes" : "", 1) &&
 	       !setenv("TOCSIN_STORAGE", service->has_storage ? "yes" : "", 1);
 }
 

@@ -138,7 +138,18 @@ block_print() {
 	fi
 }
 
-# Prints "vg|pv NAME", "memory MIB", "warning TEXT", and "cold WHY" if it cannot migrate.
+# FORMAT PATH. Each node needs its own copy of a backing file that lies on a local file system,
+# unless that is the image's own, which moves with the package.
+backing_print() {
+	bounded "$SILENCE_S" "$TOCSIN_HELPER" --image chain "$1" "$2" |
+		awk 'NR > 1 { sub(/^[^ ]* [^ ]* /, ""); print }' | while read -r backing; do
+		[ -f "$backing" ] && is_local "$backing" && ! is_shared "$backing" &&
+			[ "$(stat -Lc %d -- "$backing")" != "$(stat -Lc %d -- "$2")" ] &&
+			printf 'sync_path %s\n' "$(realpath -s -- "$backing")"
+	done
+}
+
+# Prints "vg|pv|sync_path NAME", "memory MIB", "warning TEXT", and "cold WHY" if it cannot migrate.
 guest_parts() {
 	xml=$(act dumpxml --inactive) || exit 1
 	! qemu_lives || has owned ||
@@ -151,6 +162,11 @@ guest_parts() {
 		esac
 		[ "$mode" != rw ] || [ "$type" = remote ] || is_direct "$cache" ||
 			echo "cold disk $from lacks cache='none'"
+	done | sort -u
+	printf '%s\n' "$xml" | inventory - | while read -r type mode _ _ format from; do
+		case $type-$mode-$format in file-r[ow]-qcow2 | block-r[ow]-qcow2)
+			backing_print "$format" "$from"
+		esac
 	done | sort -u
 	obstacles_find "$xml" | sed 's/^/cold /'
 }

@@ -144,13 +144,25 @@ missing_print() {
 	done
 }
 
-# FORMAT PATH. A definition need not name the backing files of an image.
+# For a line of the inventory $rows. A definition need not name the backing files of an image.
 backing_missing_print() {
+	case $mode-$format in r[ow]-qcow2) ;; *) return 0 ;; esac
+	! printf '%s\n' "$rows" | grep -q "^[a-z]* base $cache $drive " || return 0
 	fault="is missing"
-	chain=$(bounded $SILENCE_S "$TOCSIN_HELPER" --image chain "$1" "$2")
+	chain=$(bounded $SILENCE_S "$TOCSIN_HELPER" --image chain "$format" "$from")
 	printf '%s\n' "$chain" | sed -n '2,$s/^-1 [^ ]* //p' | while read -r backing; do
 		fault_print "backing file" "$backing"
 	done
+}
+
+# The same for a package with storage. If it mounts nothing, it provides no file outside of /dev.
+outside_backing_print() {
+	[ -z "${TOCSIN_MOUNTS:-}" ] || return 0
+	if [ "$type-$mode" = file-base ]; then
+		path_probe "$from" || fault_print "backing file" "$from"
+	else
+		backing_missing_print
+	fi | sed '\,^backing file /dev/,d; s/^/unready: /'
 }
 
 # Reads a definition, and prints the files other than disks that this node lacks for a boot. A
@@ -174,7 +186,8 @@ readiness_print() {
 	[ -z "$TOCSIN_STORAGE" ] || prefix=
 	printf '%s\n' "$rows" | while read -r type mode cache drive format from; do
 		case $type$TOCSIN_STORAGE in
-		fileyes | blockyes | bridge*) continue ;;
+		fileyes | blockyes) outside_backing_print; continue ;;
+		bridge*) continue ;;
 		link*)
 			type=interface
 			case $rows in *"bridge - - - - $from"*) type=bridge ;; esac
@@ -186,10 +199,7 @@ readiness_print() {
 		# The status tells whether the storage has answered.
 		said=$(printf '%s\n' "$type $mode - $from" | { missing_print; [ "$health" != silent ]; })
 		answered=$?
-		case $said$type-$mode-$format in file-r[ow]-qcow2)
-			printf '%s\n' "$rows" | grep -q "^[a-z]* base $cache $drive " ||
-				said=$(backing_missing_print "$format" "$from")
-		esac
+		case $said$type in file | block) said=$(backing_missing_print) ;; esac
 		[ -z "$said" ] || printf '%s\n' "$prefix$said"
 		[ $answered = 0 ] || break
 	done
