@@ -42,7 +42,7 @@ install: all man
 	install -D -m 755 -t $(DESTDIR)$(ocfdir)/resource.d/tocsin ocf/resource.d/tocsin/*
 	install -D -m 644 -t $(DESTDIR)$(ocfdir)/lib/tocsin ocf/lib/tocsin/*
 	install -m 755 scripts/release-holds scripts/alert-webhook scripts/limit-crash-kernel \
-		scripts/await-leave scripts/drill-node scripts/drill-survey scripts/ping-monitor \
+		scripts/await-leave scripts/drill-node scripts/ping-monitor \
 		scripts/check-firewall scripts/load-module scripts/prune-dumps $(LIBEXEC)
 	install -D -m 644 -t $(DESTDIR)$(prefix)/lib/firewalld/services firewalld/*.xml
 	install -D -m 644 scripts/needrestart.conf $(DESTDIR)/etc/needrestart/conf.d/tocsin.conf

@@ -30,7 +30,6 @@ SCRIPTS = (
     tuple(f"{LIBRARY}/guest-{part}.sh" for part in (
         "observer", "domain", "definition", "devices", "problems", "media", "obstacles", "record",
         "refuge", "survey")),
-    ("userspace/scripts/drill-node", "userspace/scripts/drill-survey"),
 )
 FILES = {name for script in SCRIPTS for name in script}
 # A variable is unused, may be misspelt, or is never assigned.

@@ -137,13 +137,14 @@ def drills(stage):
     """each package says when it last passed a drill, and whether it has changed since"""
     first, second, _ = sorted(package["name"] for package in stage.cluster.packages)
     passed = {"result": "passed", "time_us": 17 * 10**14, "passed_us": 17 * 10**14,
-              "changed": False, "client": True, "reset": True, "skipped": 0}
+              "changed": False, "data_tested": True, "client": True, "reset": True, "skipped": 0}
     warned = {**passed, "checked": "It connects.", "warnings": ["<b>/srv</b> is local."],
-              "skipped": 1, "skipped_steps": ["kill a: no daemon"]}
+              "skipped": 1, "skipped_steps": ["kill a: no daemon"],
+              "result": "data_not_tested", "data_tested": False}
     stage.cluster.drills = {first: warned, second: {**passed, "result": "failed", "changed": True}}
     stage.open()
-    wanted = ["last passed DATE, with a reset, 1 skipped, 1 warning; no change since. Warning: "
-              "<b>/srv</b> is local. Skipped: kill a: no daemon. It connects.",
+    wanted = ["last passed DATE, data not tested, with a reset, 1 skipped, 1 warning; no change "
+              "since. Warning: <b>/srv</b> is local. Skipped: kill a: no daemon. It connects.",
               "failed DATE; last passed DATE, with a reset; changed since", "none yet"]
     stage.browser.until("the drills", lambda: wanted == [
         re.sub(r"2023-11-1\d \d\d:\d\d", "DATE", text) for text in stage.browser.run(

@@ -101,12 +101,14 @@ function drillText(p) {
 	if (!drill)
 		return "none yet";
 	const when = (us) => clock(us / 1000, 0).slice(0, -3);
-	const last = drill.result === "passed" ? "" : `${drill.result} ${when(drill.time_us)}; `;
+	const last = ["passed", "data_not_tested"].includes(drill.result) ? "" :
+		`${drill.result} ${when(drill.time_us)}; `;
 
 	if (!drill.passed_us)
 		return `${last}never passed`;
 	const warnings = drill.warnings || [];
-	const passed = [`${last}last passed ${when(drill.passed_us)}`, drill.reset && "with a reset",
+	const passed = [`${last}last passed ${when(drill.passed_us)}`,
+		!drill.data_tested && "data not tested", drill.reset && "with a reset",
 		!drill.client && "without a client", drill.skipped && `${drill.skipped} skipped`,
 		warnings.length && `${warnings.length} warning${warnings.length > 1 ? "s" : ""}`]
 		.filter(Boolean).join(", ") + (drill.changed ? "; changed since" : "; no change since");

@@ -12,7 +12,6 @@
 #include "cmd_drill_phases.h"
 #include "cmd_drill_sockets.h"
 
-#define NODE	"mount|/|ext4;mount|/net|nfs4;storage|/srv/f1|;running|server|;"
 #define NEEDS	"address|10.0.0.9|;steady|53/udp|;steady|80/tcp|;"
 #define UNLABELLED	"unlabelled|/srv/f1|/srv/f1/a;"
 
@@ -34,61 +33,11 @@ static json_t *facts_of(const char *text, char number)
  * @warned: the kind and the object of each warning; @remedy: a part of its remedy
  */
 static const struct sample {
-	const char *warned, *first, *second, *idle, *accepted, *remedy;
-	bool replicated, command;
+	const char *warned, *first, *second, *accepted, *remedy;
+	bool command;
 } samples[] = {
-	{ .warned = "", "open|/srv/f1/db/a|;cwd|/srv/f1/db|;logfile|/var/log/n#.log|" },
-	{ .warned = "", "open|/net/db/a|" },
-	{ .warned = "", "mount|/data|xfs;open|/data/a|", .idle = "mount|/|ext4" },
-	{ .warned = "local_data /data/a;", "mount|/data|xfs;open|/data/a|",
-	  .idle = "mount|/data|xfs" },
-	{ .warned = "local_data /var/lib/db;", "open|/var/lib/db/x/a|;written|/var/lib/db/b|" },
-	{ .warned = "", "open|/var/lib/db/a|", .replicated = true },
-	{ .warned = "", "open|/var/lib/db/a|", .accepted = "/var/lib/db" },
-	{ .warned = "local_data /var/lib/db2;", "open|/var/lib/db2/a|", .accepted = "/var/lib/db" },
-	{ .warned = "", "written|/var/lib/m/conf|;prepared|/var/lib/m/conf|",
-	  .idle = "changed|/var/lib/m/conf|" },
-	{ .warned = "local_data /var/lib/m;", "",
-	  "written|/var/lib/m/key|;prepared|/var/lib/m/key|" },
-	{ .warned = "local_data /var/lib/m;", "open|/var/lib/m/a|;prepared|/var/lib/m/a|" },
-	{ .warned = "local_data /var/lib/m;", "written|/var/lib/m/a|;prepared|/var/lib/m/conf|" },
-	{ .warned = "local_data /etc/cups;", "cwd|/srv/f1|;rewritten|/etc/cups/printers.conf|" },
-	{ .warned = "local_data /var/spool/q;", "own|/var/spool/q|wd:1" },
-	{ .warned = "", "own|/var/lib/old|wd:#;open|/srv/f1/a|" },
-	{ .warned = "local_data /var/lib/q;", "own|/var/lib/q|wd:1;own|/srv/f1|o:" },
-	{ .warned = "local_data /var/lib/q;", "own|/var/lib/q|wdn:1;own|/srv/f1|do:" },
-	{ .warned = "", "own|/var/lib/q|wd:1;own|/srv/f1|do:" },
-	{ .warned = "local_data /var/lib/q;", "own|/var/lib/q|wdn:1;own|/srv/f1|dno:",
-	  .remedy = "--accept /var/lib/q" },
-	{ .warned = "", "own|/var/lib/q|dn:1;own|/srv/f1|dno:" },
-	{ .warned = "local_data /home/al;", "home|/home/al|:#;home|/home/bo|:1;cwd|/srv/f1|" },
-	{ .warned = "", "home|/srv/f1/al|:#;home|/net/bo|:#;own|/srv/ftp|wd:1" },
-	{ .warned = "local_data /tmp;", "temporary|/tmp/a|;temporary|/tmp/b|;cwd|/srv/f1|", "" },
-	{ .warned = "local_data /tmp/zk;", "named_temporary|/tmp/zk|/tmp/zk/a;filled|/srv/f1|" },
-	{ .warned = "local_data /var/lib/m/tags;",
-	  "storage|/var/lib/m/music|;own|/var/lib/m|wdn:1;named_file|/var/lib/m/tags|" },
-	{ .warned = "local_data /var/lib/m;", "own|/var/lib/m|wdn:1;named_file|/var/lib/m/tags|" },
-	{ .warned = "", "named_file|/srv/f1/tags|" },
-	{ .warned = "", "temporary|/tmp/sort|;filled|/srv/f1|" },
-	{ .warned = "local_data /var/lib/db/3/users;",
-	  "storage|/var/lib/db/3/data|;own|/var/lib/db|wd:#;open|/var/lib/db/3/users/a|" },
-	{ .warned = "", "own|/var/www|n:1" },
-	{ .warned = "local_data /var/www;", "own|/var/www|n:#;open|/srv/f1/a|" },
-	{ .warned = "local_data /srv/up;", "", .idle = "changed|/srv/up/#|" },
-	{ .warned = "", "", .idle = "changed|/srv/up/a|;busy|/srv/up/a|" },
-	{ .warned = "", "", .idle = "changed|/srv/up#/a|" },
-	{ .warned = "local_data /srv/up2;", "changed|/srv/up2/a|", "",
-	  .idle = "changed|/srv/up#/a|" },
-	{ .warned = "host_name /srv/f1;", "open|/srv/f1/q@n#/a|;written|/srv/f1/q@n#-flags|" },
-	{ .warned = "", "open|/srv/f1/q@n1/a|" },
-	{ .warned = "", "open|/srv/f1/bin#|" },
-	{ .warned = "other_data /srv/f1/a1;", "cwd|/srv/f1/a#|" },
-	{ .warned = "settings /etc/app;", "setting|/etc/app/a|#;setting|/etc/app/b|#" },
 	{ .warned = "unlabelled /srv/f1;", "unlabelled|/srv/f1|/srv/f1/a" },
 	{ .warned = "", "unlabelled|/srv/f1|/srv/f1/a", .accepted = "/srv/f1" },
-	{ .warned = "local_database postgres;", "database|postgres|" },
-	{ .warned = "local_logs /var/log/syslog;", "socket|514/udp|*;logfile|/var/log/syslog|" },
-	{ .warned = "", "socket|514/udp|*;logfile|/var/log/syslog|;logfile|/srv/f1/n#.log|" },
 	{ .warned = "socket 80/tcp;", "socket|80/tcp|*", "" },
 	{ .warned = "socket 80/tcp;", "socket|80/tcp|*", "socket|80/tcp|127.0.0.1" },
 	{ .warned = "socket 53/udp;", "socket|53/udp|10.0.0.9", "foreign|53/udp|dnsmasq" },
@@ -107,12 +56,11 @@ static const struct sample {
 
 static void sample_judge(const struct sample *sample, char *out, size_t size)
 {
-	json_auto_t *running = json_object(), *idle = json_object(), *needs = facts_of(NEEDS, 0);
+	json_auto_t *running = json_object(), *needs = facts_of(NEEDS, 0);
 	json_auto_t *warnings = json_array(), *remarks = json_array();
 	json_auto_t *accepted = json_pack("[s*]", sample->accepted);
 	const struct drill_usage usage = {
-		"p", running, idle, needs, accepted, sample->replicated, sample->command,
-		sample->command, warnings, remarks,
+		"p", running, needs, accepted, sample->command, sample->command, warnings, remarks,
 	};
 	char text[DRILL_TEXT_MAX];
 	const json_t *warning;
@@ -121,13 +69,11 @@ static void sample_judge(const struct sample *sample, char *out, size_t size)
 	for (char number = '1'; number <= '2'; number++) {
 		const char node[] = { 'n', number, '\0' };
 
-		base_str_print(text, sizeof(text), NODE "host|n#|;%s",
+		base_str_print(text, sizeof(text), "%s",
 			       number == '2' && sample->second ? sample->second : sample->first);
 		json_object_set_new(running, node, facts_of(text, number));
-		json_object_set_new(idle, node, facts_of(sample->idle ?: "", number));
 	}
 	drill_labels_judge(&usage, "n1");
-	drill_data_judge(&usage);
 	drill_sockets_judge(&usage);
 	json_array_foreach(warnings, at, warning) {
 		assert_true(*base_json_text(warning, "remedy"));

@@ -15,19 +15,24 @@
 
 /* For a boot, a start after a crash, or a replica that catches up. */
 #define DRILL_LONG_S	3600
+/* The result in place of "passed" if the drill has had no --write and --read. */
+#define DRILL_UNTESTED	"data_not_tested"
 
 /**
  * struct drill
  * @home: where the package ran at first
  * @probe: the client, in the form of a service_probe; empty: none
+ * @write, @read: the commands that test the data, or NULL
+ * @values: for each value that was written, the node on which the package ran
+ * @changed: for each file that fails the drill, a node on which the services have changed it
  * @first, @status: the cluster's status at the beginning, and at the last look
  * @party: names of the packages that a move interrupts
  * @before: the places and switches of all packages that the drill may change, by name
  * @barred: "PACKAGE NODE" for each switch that the drill may disable
  * @profile: facts about the running package, from @home
  * @marks: by node, where its logs ended when @step began
- * @running, @idle, @accepted, @warnings, @remarks: see struct drill_usage
- * @unseen: by node, why its files and sockets are not known
+ * @running, @accepted, @warnings, @remarks: see struct drill_usage
+ * @unseen, @unwatched: by node, why its sockets, or its changed files, are not known
  * @checked: a text on what the drill has checked
  * @clientless: by node, why the client cannot run there
  * @last: the package's entry in the record; @digest: of its definition
@@ -37,7 +42,7 @@
  * @error: why the last request has failed
  */
 struct drill {
-	const char *name, *home;
+	const char *name, *home, *write, *read;
 	const struct conf_package *package;
 	char probe[CONF_TEXT_MAX];
 	unsigned int settle_s;
@@ -45,10 +50,16 @@ struct drill {
 	struct remote remote;
 	json_t *first, *status, *party, *before, *barred, *steps, *step, *notes;
 	json_t *profile, *marks, *last, *digest, *boot;
-	json_t *running, *idle, *unseen, *accepted, *warnings, *remarks, *checked, *clientless;
-	u64 begin_ns;
+	json_t *running, *unseen, *accepted, *warnings, *remarks, *checked, *clientless;
+	json_t *values, *changed, *unwatched;
+	struct drill_watcher *watchers;
 	char error[DRILL_TEXT_MAX];
 };
+
+static inline bool drill_has_passed(const char *result)
+{
+	return !strcmp(result, "passed") || !strcmp(result, DRILL_UNTESTED);
+}
 
 /* Asks this node's cmcld, or with @node the cmclconfd there. Return: the answer, or NULL. */
 json_t *drill_call(struct drill *drill, const char *node, const char *op, json_t *args);

@@ -27,7 +27,7 @@ json_t *drill_evidence_secure(struct drill *drill, const json_t *step)
 	json_object_update_new(seen, output_of(drill, node));
 	drill_fact_add(seen, "line", view_text(step, "seen"), "");
 	drill_network_look(drill, step, seen);
-	/* The client may fail because the service has other data there. */
+	/* The client may fail because the service has other sockets there. */
 	if (view_is(step, "fault", "client") && strcmp(node, drill->home))
 		drill_survey(drill, node);
 	return seen;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_drill_facts.h"
-#include "cmd_remote_run.h"
 
 #include <assist/assist.h>
 #include <conf/conf_address.h>
@@ -109,8 +108,10 @@ static int output_take(void *out, int fd, const char *data, size_t size)
 	return fd != 1 || fwrite(data, 1, size, out) == size ? 0 : -ENOMEM;
 }
 
-static int script_run(struct remote_node *node, const json_t *words, FILE *out)
+int drill_facts_follow(struct remote_node *node, const char *verb, json_t *facts,
+		       const struct remote_run *run)
 {
+	json_auto_t *words = words_of(verb, facts);
 	char **argv = calloc(json_array_size(words) + 1, sizeof(*argv));
 	int code;
 
@@ -118,7 +119,7 @@ static int script_run(struct remote_node *node, const json_t *words, FILE *out)
 		return -ENOMEM;
 	for (size_t i = 0; i < json_array_size(words); i++)
 		argv[i] = (char *)json_string_value(json_array_get(words, i));
-	code = remote_run(node, &(struct remote_run){ argv, SCRIPT_S, output_take, out });
+	code = remote_run(node, &(struct remote_run){ argv, run->timeout_s, run->take, run->arg });
 	free(argv);
 	if (code > 0)
 		base_str_print(node->error, sizeof(node->error), SCRIPT " exited with %d", code);
@@ -127,7 +128,6 @@ static int script_run(struct remote_node *node, const json_t *words, FILE *out)
 
 json_t *drill_facts_ask(struct drill *drill, const char *name, const char *verb, json_t *facts)
 {
-	json_auto_t *words = words_of(verb, facts);
 	struct remote_node *node = drill_node(drill, name);
 	json_t *answer = NULL;
 	char *text = NULL;
@@ -137,7 +137,8 @@ json_t *drill_facts_ask(struct drill *drill, const char *name, const char *verb,
 
 	if (!out)
 		return NULL;
-	code = script_run(node, words, out);
+	code = drill_facts_follow(node, verb, facts,
+				  &(struct remote_run){ NULL, SCRIPT_S, output_take, out });
 	if (!fclose(out) && !code)
 		answer = drill_facts_parse(text);
 	else

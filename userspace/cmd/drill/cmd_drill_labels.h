@@ -6,7 +6,7 @@
 #ifndef TOCSIN_CMD_DRILL_LABELS_H
 #define TOCSIN_CMD_DRILL_LABELS_H
 
-#include "cmd_drill_data.h"
+#include "cmd_drill_usage.h"
 #include "cmd_drill_rule.h"
 
 /* Sets remedy and command in @finding, which is a warning, a failed step or NULL. */

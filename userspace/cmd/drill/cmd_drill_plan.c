@@ -362,6 +362,8 @@ int drill_plan(struct drill *drill)
 	}
 	if (!*drill->probe)
 		note(drill, "No client tests the service: give --port, --url or --client.");
+	if (!drill->write)
+		note(drill, "The data are not tested: give --write and --read.");
 	if (!strncmp(drill->probe, "tcp:", 4) && !strcmp(strrchr(drill->probe, ':'), ":3306"))
 		note(drill, "MariaDB may block a node that only connects (max_connect_errors); "
 		     "--client can log in.");

@@ -115,6 +115,7 @@ static json_t *passed_json(const struct drill *drill, json_int_t now_us)
 			   drill->digest, "client", *drill->probe, "reset", drill->reset, "skipped",
 			   (int)json_array_size(skipped), "skipped_steps", skipped, "warnings",
 			   warnings, "checked", drill->checked);
+	json_object_set_new(passed, "data_tested", json_boolean(drill->write));
 	cmd_plain_json(passed);
 	return passed;
 }
@@ -128,7 +129,7 @@ void drill_record_save(struct drill *drill, const char *result, bool restored)
 	if (result)
 		json_object_update_new(last, utf8_pack("{s:s,s:I}", "result", result,
 						       "time_us", now_us));
-	if (result && !strcmp(result, "passed"))
+	if (result && drill_has_passed(result))
 		json_object_set_new(last, "passed", passed_json(drill, now_us));
 	json_object_del(last, "undo");
 	if (!restored)

@@ -4,6 +4,7 @@
 
 /* A shorter phase of an outage would be printed as 0.0 s. */
 #define SHOWN_US	50000
+#define FILES_SHOWN	20
 
 static void plan_print(const struct drill *drill, const char *before, const char *after)
 {
@@ -113,6 +114,36 @@ static void failure_print(const json_t *step)
 	remedy_print(step);
 }
 
+static void changes_print(const struct drill *drill, const json_t *files)
+{
+	size_t at, count = json_array_size(files);
+	const json_t *file;
+
+	if (!count)
+		return;
+	printf("Failed:   %s has changed files outside of its storage. They stay behind at a "
+	       "failover.\n", drill->name);
+	json_array_foreach(files, at, file)
+		if (at < FILES_SHOWN)
+			printf("Changed:  %s on %s\n", view_text(file, "path"),
+			       view_text(file, "node"));
+	if (count > FILES_SHOWN)
+		printf("          and %zu more, which --json lists\n", count - FILES_SHOWN);
+	printf("Remedy:   If they are data, see drill.rst, Move data to the package's storage. If "
+	       "each node may keep its own, as with logs, repeat the drill with --accept PATH for "
+	       "each file or its directory.\n\n");
+}
+
+static json_t *changes_json(const struct drill *drill)
+{
+	json_t *node, *files = json_array();
+	const char *path;
+
+	json_object_foreach(drill->changed, path, node)
+		json_array_append_new(files, utf8_pack("{s:s,s:O}", "path", path, "node", node));
+	return files;
+}
+
 static void verdict_print(const struct drill *drill, const char *result)
 {
 	size_t at, skipped = 0, warnings = json_array_size(drill->warnings);
@@ -123,19 +154,19 @@ static void verdict_print(const struct drill *drill, const char *result)
 		remedy_print(item);
 	}
 	lines_print("Also:", drill->remarks);
-	if (!strcmp(result, "passed"))
+	if (drill_has_passed(result))
 		printf("Checked:  %s\n", json_string_value(drill->checked));
-	if (json_array_size(drill->remarks) || !strcmp(result, "passed"))
+	if (json_array_size(drill->remarks) || drill_has_passed(result))
 		putchar('\n');
 	json_array_foreach(drill->steps, at, item)
 		skipped += view_is(item, "result", "skipped");
 	printf("The drill of %s %s %s", drill->name, strcmp(result, "interrupted") ? "has" : "was",
-	       result);
+	       drill_has_passed(result) ? "passed" : result);
 	if (warnings)
 		printf(", with %zu warning%s", warnings, warnings > 1 ? "s" : "");
 	if (skipped)
 		printf("; %zu step%s skipped", skipped, skipped > 1 ? "s were" : " was");
-	puts(".");
+	puts(strcmp(result, DRILL_UNTESTED) ? "." : "; data not tested.");
 }
 
 static int steps_width(const struct drill *drill)
@@ -180,11 +211,11 @@ static void json_print(const struct drill *drill, json_t *report)
 void drill_report(const struct drill *drill, const char *result, json_t *unrestored)
 {
 	json_auto_t *report = utf8_pack(
-		"{s:s,s:s,s:O,s:O,s:O*,s:O,s:O,s:O*}", "package", drill->name,
+		"{s:s,s:s,s:O,s:O,s:O*,s:O,s:o,s:O,s:O*}", "package", drill->name,
 		"result", result, "notes", drill->notes, "steps", drill->steps,
 		"unrestored", unrestored, "warnings", drill->warnings,
-		"remarks", drill->remarks, "checked",
-		strcmp(result, "passed") ? NULL : drill->checked);
+		"changed_files", changes_json(drill), "remarks", drill->remarks,
+		"checked", drill_has_passed(result) ? drill->checked : NULL);
 	const json_t *line;
 	size_t at;
 
@@ -193,6 +224,7 @@ void drill_report(const struct drill *drill, const char *result, json_t *unresto
 		return;
 	if (json_array_size(drill->steps)) {
 		table_print(drill);
+		changes_print(drill, json_object_get(report, "changed_files"));
 		verdict_print(drill, result);
 	}
 	json_array_foreach(unrestored, at, line)

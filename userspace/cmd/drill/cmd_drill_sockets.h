@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CMD_DRILL_SOCKETS_H
 #define TOCSIN_CMD_DRILL_SOCKETS_H
 
-#include "cmd_drill_data.h"
+#include "cmd_drill_usage.h"
 
 void drill_sockets_judge(const struct drill_usage *usage);
 

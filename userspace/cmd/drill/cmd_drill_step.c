@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_drill_step.h"
 #include "cmd_cluster.h"
+#include "cmd_drill_changes.h"
+#include "cmd_drill_data.h"
 #include "cmd_drill_facts.h"
 #include "cmd_drill_guest.h"
 #include "cmd_drill_move.h"
@@ -485,6 +487,8 @@ bool drill_step(struct drill *drill, json_t *step)
 	if (base_json_flag(step, "if_needed") && !is_needed(drill, action, from, node))
 		return true;
 	logs_mark(drill, node);
+	if (!action->brief)
+		drill_changes_watch(drill);
 	if (!prepare(drill, action, node) || !observe(drill, action, node))
 		return view_is(step, "result", "skipped");
 	if (action->run == move && strcmp(from, node) && !drill_migration_check(drill, node, since))
@@ -497,13 +501,15 @@ bool drill_step(struct drill *drill, json_t *step)
 	/* After a takeover, the move that follows brings the failed replica back. */
 	if (!strcmp(drill_owner(drill, drill->name), node) && !drill_await_data(drill, NULL))
 		return false;
+	if (!drill_data_check(drill, scene(drill, node)))
+		return false;
 	/* Now that the client is served, a service that was still starting has its ports. */
 	if (action->run == check && !check(drill, node))
 		return false;
 	if (action->run == check)
 		drill_survey(drill, node);
 	else if (action->run == move && !base_json_flag(step, "if_needed"))
-		drill_survey_move(drill, from, node);
+		drill_survey_move(drill, node);
 	drill_set(step, "result", "passed");
 	return true;
 }

@@ -246,12 +246,16 @@ static bool client_fail(struct drill *drill, const struct drill_tally *tally, co
 			  place, tally->why, *tally->said ? ": " : "", tally->said);
 }
 
+u64 drill_patience_ns(const struct drill *drill)
+{
+	return CLIENT_MIN_NS + (u64)drill->settle_s * CLIENT_SETTLES * BASE_NS_PER_S;
+}
+
 bool drill_settle(struct drill *drill, struct drill_client *client, const char *node,
 		  unsigned int seconds)
 {
 	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_FOREVER);
-	u64 limit_ns = CLIENT_MIN_NS + (seconds ? drill->settle_s : 0) * CLIENT_SETTLES *
-		       BASE_NS_PER_S;
+	u64 limit_ns = seconds ? drill_patience_ns(drill) : CLIENT_MIN_NS;
 	u64 good_ns = 0;
 	struct drill_tally tally = client ? drill_client_tally(client) : (struct drill_tally){ 0 };
 	json_auto_t *since = json_incref(drill->status);

@@ -18,6 +18,8 @@ json_int_t drill_starts(const json_t *package);
 /* Return: a new text that says which package is not up, and why; NULL: all are up. */
 json_t *drill_lack(struct drill *drill);
 
+/* Return: how long a client may fail after a step. */
+u64 drill_patience_ns(const struct drill *drill);
 /* The packages must stay up on @node, and serve @client, for @seconds. */
 bool drill_settle(struct drill *drill, struct drill_client *client, const char *node,
 		  unsigned int seconds);

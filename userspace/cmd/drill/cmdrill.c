@@ -23,15 +23,15 @@
 #define COMMAND_MAX	1000
 
 static const struct cmd_help help = {
-	.usage = "[-ft] [--reset] [--json] [--settle SECONDS] [--accept WHAT]... [CLIENT] PACKAGE\n"
+	.usage = "[-ft] [--reset] [--json] [--settle SECONDS] [--accept WHAT]... [CLIENT] [DATA] PACKAGE\n"
 		 "--restore [-f] [--json] PACKAGE\n"
 		 "--fence NODE [-ft] [--outlet] [--json]",
 	.text =
 	"Tests that a running package survives. The drill moves it to each of its nodes and\n"
 	"kills each of its services. After each step the package must stay up, serve the\n"
 	"client, and leave nothing behind. The drill stops at the first failure, and looks for\n"
-	"the cause. It warns of data and ports that do not move with the package. It puts the\n"
-	"package back, also after Ctrl-C. Only root may use it.\n\n"
+	"the cause. It also fails if the services change files outside of the package's storage.\n"
+	"It puts the package back, also after Ctrl-C. Only root may use it.\n\n"
 	"With --fence it proves that each fence device of another node switches that machine\n"
 	"off, and at once. The node's packages move away and back, and it boots several times.\n\n"
 	"  -f                do not ask\n"
@@ -39,7 +39,8 @@ static const struct cmd_help help = {
 	"  --reset           also reset a node while it runs the package\n"
 	"  --json            print the result as JSON\n"
 	"  --settle SECONDS  watch the package so long after each step (default: 10)\n"
-	"  --accept WHAT     do not warn of this path, port (53/udp), service or database program\n"
+	"  --accept WHAT     allow changes at or below this path; do not warn of this port\n"
+	"                    (53/udp) or service\n"
 	"  --restore         only put back what the last drill could not\n"
 	"  --fence NODE      test this node's fence devices, and no package\n"
 	"  --outlet          one of them is a power strip, which cannot see a shutdown: switch\n"
@@ -49,16 +50,21 @@ static const struct cmd_help help = {
 	"  --port PORT       connect to this TCP port of the package's first address\n"
 	"  --url URL         get this URL; https needs curl\n"
 	"  --client COMMAND  repeat this shell command; exit status 0 means served\n\n"
-	"Exit status: 0 passed, also with warnings; 1 failed, refused or interrupted; 2 wrong\n"
-	"options.\n",
+	"DATA is both of these shell commands. They run on this node after each step, with a\n"
+	"value as $1. Without them the verdict says \"data not tested\".\n\n"
+	"  --write COMMAND   store $1 through the service\n"
+	"  --read COMMAND    print $1 if the service has it\n\n"
+	"Exit status: 0 passed, also with warnings or untested data; 1 failed, refused or\n"
+	"interrupted; 2 wrong options.\n",
 	.examples =
 	"  cmdrill -t web        what would be interrupted?\n"
 	"  cmdrill --url http://192.168.10.80/ web\n"
 	"  cmdrill --reset --client 'pg_isready -h 192.168.10.81' db-primary\n"
+	"  cmdrill --write 'redis-cli -h db set $1 $1' --read 'redis-cli -h db get $1' cache\n"
 	"  cmdrill --fence n2    on n1\n",
 };
 
-enum { RESET = 300, JSON, SETTLE, RESTORE, ACCEPT, FENCE, OUTLET, PORT, URL, CLIENT };
+enum { RESET = 300, JSON, SETTLE, RESTORE, ACCEPT, FENCE, OUTLET, WRITE, READ, PORT, URL, CLIENT };
 
 /* @fence: has a drill only with --fence */
 struct wish {
@@ -97,6 +103,16 @@ static int client_read(struct wish *wish, int option)
 	return CMD_OK;
 }
 
+static int data_command_read(const char **command)
+{
+	if (*command)
+		return cmd_usage_error("give --write and --read only once");
+	if (!*optarg || strlen(optarg) > COMMAND_MAX)
+		return cmd_usage_error("a command has 1 to %d bytes", COMMAND_MAX);
+	*command = optarg;
+	return CMD_OK;
+}
+
 static int accepted_add(struct drill *drill)
 {
 	size_t length = strlen(optarg);
@@ -116,7 +132,7 @@ static int fence_options_check(const struct wish *wish, int operands)
 	if (!wish->fence->drill)
 		return cmd_usage_error("--outlet goes only with --fence");
 	if (operands || wish->restore || wish->settles || wish->port || drill->reset ||
-	    *drill->probe || json_array_size(drill->accepted))
+	    *drill->probe || drill->write || json_array_size(drill->accepted))
 		return cmd_usage_error("--fence goes only with -f, -t, --outlet and --json, and "
 				       "with no package");
 	return CMD_OK;
@@ -132,6 +148,8 @@ static int options_read(struct wish *wish, int argc, char **argv)
 		{ "accept", required_argument, NULL, ACCEPT },
 		{ "fence", required_argument, NULL, FENCE },
 		{ "outlet", no_argument, NULL, OUTLET },
+		{ "write", required_argument, NULL, WRITE },
+		{ "read", required_argument, NULL, READ },
 		{ "port", required_argument, NULL, PORT },
 		{ "url", required_argument, NULL, URL },
 		{ "client", required_argument, NULL, CLIENT },
@@ -160,13 +178,18 @@ static int options_read(struct wish *wish, int argc, char **argv)
 					       DRILL_LONG_S);
 		if (option == ACCEPT && accepted_add(drill))
 			return CMD_USAGE;
+		if ((option == WRITE && data_command_read(&drill->write)) ||
+		    (option == READ && data_command_read(&drill->read)))
+			return CMD_USAGE;
 		if (option >= PORT && client_read(wish, option))
 			return CMD_USAGE;
 	}
+	if (!drill->write != !drill->read)
+		return cmd_usage_error("give both --write and --read");
 	if (wish->fence->drill || wish->fence->outlet)
 		return fence_options_check(wish, argc - optind);
 	if (wish->restore && (wish->preview || drill->reset || wish->port || *drill->probe ||
-			      json_array_size(drill->accepted)))
+			      drill->write || json_array_size(drill->accepted)))
 		return cmd_usage_error("--restore goes only with -f and --json");
 	drill->settle_s = (unsigned int)seconds;
 	drill->name = argv[optind];
@@ -252,6 +275,7 @@ static int work(const void *arg)
 	json_auto_t *seen = NULL, *unrestored = NULL;
 	const char *result;
 	json_t *stop;
+	bool failed;
 
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
 	/* "killall -9 cmdrill" must leave the process that puts the package back. */
@@ -262,7 +286,6 @@ static int work(const void *arg)
 		return drill_fence_run(wish->fence);
 	if (!wish->restore)
 		drill_record_save(drill, "unfinished", false);
-	drill->begin_ns = base_clock_ns();
 	stop = steps_run(drill);
 	if (view_is(stop, "result", "failed"))
 		seen = drill_evidence_secure(drill, stop);
@@ -273,11 +296,12 @@ static int work(const void *arg)
 		drill_survey_judge(drill);
 	if (seen)
 		drill_explain(drill, stop, seen);
-	result = stop ? view_text(stop, "result") : json_array_size(unrestored) ? "failed" :
-		 wish->restore ? "restored" : "passed";
+	failed = json_array_size(unrestored) || json_object_size(drill->changed);
+	result = stop ? view_text(stop, "result") : failed ? "failed" :
+		 wish->restore ? "restored" : drill->write ? "passed" : DRILL_UNTESTED;
 	drill_record_save(drill, wish->restore ? NULL : result, !json_array_size(unrestored));
 	drill_report(drill, result, unrestored);
-	return fflush(stdout) || stop || json_array_size(unrestored) ? CMD_FAILED : CMD_OK;
+	return fflush(stdout) || stop || failed ? CMD_FAILED : CMD_OK;
 }
 
 /* The work has a session of its own, so it puts the package back however this process ends. */
@@ -381,9 +405,10 @@ int cmdrill_main(int argc, char **argv)
 	drill = (struct drill){
 		.party = json_array(), .before = json_object(), .barred = json_array(),
 		.steps = json_array(), .notes = json_array(), .marks = json_object(),
-		.boot = json_object(), .running = json_object(), .idle = json_object(),
+		.boot = json_object(), .running = json_object(), .values = json_object(),
 		.unseen = json_object(), .accepted = json_array(), .warnings = json_array(),
-		.remarks = json_array(), .clientless = json_object(),
+		.remarks = json_array(), .clientless = json_object(), .changed = json_object(),
+		.unwatched = json_object(),
 	};
 	if (options_read(&wish, argc, argv))
 		return CMD_USAGE;

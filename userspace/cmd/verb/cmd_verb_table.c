@@ -143,7 +143,7 @@ const struct cmd_verb cmd_verbs[] = {
 	"  tocsin check web.conf   the same as cmcheckconf -P web.conf\n",
 	} },
 	{ "drill", "test that a package survives moves and crashes",
-	  " --settle --port --url --client --fence ", verb_drill, {
+	  " --settle --port --url --client --write --read --accept --fence ", verb_drill, {
 	.usage = "[-ft] PACKAGE",
 	.text =
 	"Moves a running package to each of its nodes, and kills each of its services, to see\n"

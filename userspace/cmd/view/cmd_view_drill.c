@@ -47,7 +47,7 @@ void view_drill_print(FILE *out, const json_t *package)
 	if (!drill)
 		return;
 	fputs("\n      Drill: ", out);
-	if (!view_is(drill, "result", "passed")) {
+	if (!view_is(drill, "result", "passed") && !view_is(drill, "result", "data_not_tested")) {
 		result_print(out, view_text(drill, "result"), base_json_int(drill, "time_us"));
 		fputs("; ", out);
 	}
@@ -56,6 +56,8 @@ void view_drill_print(FILE *out, const json_t *package)
 		return;
 	}
 	result_print(out, "last passed", base_json_int(drill, "passed_us"));
+	if (!base_json_flag(drill, "data_tested"))
+		fputs(", data not tested", out);
 	fprintf(out, "%s%s", base_json_flag(drill, "reset") ? ", with a reset" : "",
 		base_json_flag(drill, "client") ? "" : ", without a client");
 	if (base_json_int(drill, "skipped"))

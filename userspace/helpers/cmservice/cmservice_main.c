@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmservice_catalog.h"
 #include "cmservice_change.h"
+#include "cmservice_changes.h"
 #include "cmservice_drill.h"
 #include "cmservice_crm.h"
 #include "cmservice_exit.h"
@@ -70,6 +71,7 @@ static const char usage[] =
 	"  --guest-ask DOMAIN REQUEST SECONDS NODE...  ask nodes about the state of a guest\n"
 	"  --guest-get DOMAIN BUNDLE NODE  print the state of a guest that NODE has\n"
 	"  --client PROBE  repeat PROBE and print each result, for cmdrill\n"
+	"  --changes CGROUP...  print the files that these processes change, for cmdrill\n"
 	"  --answers PORTS  print the senders of UDP packets from these ports, for cmdrill\n"
 	"  --destinations PID...  print which UDP servers ask for destinations, for cmdrill\n"
 	"Example: pgrep -a cmservice   # shows the services that are watched\n";
@@ -301,6 +303,8 @@ int main(int argc, char **argv)
 		return service_image_query(argc - 2, argv + 2);
 	if (code < 0 && argc == 3 && !strcmp(argv[1], "--client"))
 		return service_drill_client(argv[2]);
+	if (code < 0 && argc > 2 && !strcmp(argv[1], "--changes"))
+		return service_changes_watch(argc - 2, argv + 2);
 	if (code < 0 && argc == 3 && !strcmp(argv[1], "--answers"))
 		return service_drill_answers(argv[2]);
 	if (code < 0 && argc > 2 && !strcmp(argv[1], "--destinations"))

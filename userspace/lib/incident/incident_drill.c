@@ -91,8 +91,9 @@ json_t *incident_drill_summary(const json_t *drill, const char *digest)
 
 	if (passed)
 		json_object_update_new(summary, utf8_pack(
-			"{s:I,s:b,s:b,s:b,s:I}", "passed_us", base_json_int(passed, "time_us"),
+			"{s:I,s:b,s:b,s:b,s:b,s:I}", "passed_us", base_json_int(passed, "time_us"),
 			"changed", !base_json_is(passed, "digest", digest),
+			"data_tested", base_json_flag(passed, "data_tested"),
 			"client", base_json_flag(passed, "client"),
 			"reset", base_json_flag(passed, "reset"),
 			"skipped", base_json_int(passed, "skipped")));

@@ -355,19 +355,22 @@ static const struct status_object instance = { "instance", FIELDS(
 
 const struct status_object status_drill = { "drill", FIELDS(
 	FIELD("result", STRING,
-	      "Of the last drill: `passed`, `failed`, `interrupted`, or `unfinished` if it is "
-	      "under way or was cut off."),
+	      "Of the last drill: `passed`, `data_not_tested` if it has passed without `--write` "
+	      "and `--read`, `failed`, `interrupted`, or `unfinished` if it is under way or was "
+	      "cut off."),
 	FIELD("time_us", INTEGER, "When it got that result, in microseconds since 1970."),
 	FIELD("passed_us", INTEGER | OPTIONAL, "When a drill last passed."),
 	FIELD("changed", BOOLEAN | OPTIONAL,
 	      "The configuration of the package or of its replicas differs from that time."),
+	FIELD("data_tested", BOOLEAN | OPTIONAL,
+	      "That drill has read its writes back. No drill of 0.6 or earlier has."),
 	FIELD("client", BOOLEAN | OPTIONAL, "That drill had a client."),
 	FIELD("reset", BOOLEAN | OPTIONAL, "That drill reset a node."),
 	FIELD("skipped", INTEGER | OPTIONAL, "How many steps that drill skipped."),
 	FIELD("skipped_steps", STRING | LIST | OPTIONAL, "Each of those steps, with the reason."),
 	FIELD("checked", STRING | OPTIONAL, "What that drill has checked, in sentences."),
 	FIELD("warnings", STRING | LIST | OPTIONAL,
-	      "Its warnings, such as of data that do not move with the package.")
+	      "Its warnings, such as of a port that a node lacks.")
 ) };
 
 const struct status_object status_package = { "package", FIELDS(

@@ -24,4 +24,5 @@ class WebClient:
         self._ask("POST", f"{number}\n")
 
     def stored(self):
-        return map(int, self._ask("GET").split())
+        # The values of cmdrill are no numbers.
+        return [int(word) for word in self._ask("GET").split() if not word.startswith(b"drill")]
