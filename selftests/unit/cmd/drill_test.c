@@ -121,6 +121,37 @@ static void only_what_was_seen_is_a_cause(void **state)
 	cause_check(UNLABELLED "line|Permission denied|", "The cause is unknown.");
 }
 
+/* @line: what the service has printed on n2; @good, @bad: the facts of n1 and n2 */
+static void difference_check(const char *line, const char *good, const char *bad,
+			     const char *wanted)
+{
+	json_auto_t *step = json_pack("{s:s,s:s}", "fault", "down", "seen", "p is down");
+	json_auto_t *needs = json_object(), *seen = json_object();
+	json_auto_t *there = facts_of(good, 0), *here = facts_of(bad, 0);
+	struct drill_case c = { step, "p", "n2", "n1", needs, seen, here, there };
+
+	drill_fact_add(seen, "line", line, "");
+	drill_suspects_add(&c);
+	drill_cause_find(&c);
+	if (!strstr(base_json_text(step, "cause"), wanted))
+		fail_msg("%s gives \"%s\"", line, base_json_text(step, "cause"));
+	assert_true(base_json_has(json_object_get(step, "evidence"), line));
+}
+
+static void a_cause_needs_a_difference_and_no_error_word(void **state)
+{
+	difference_check("fatal error: cannot go on", "", "", "The cause is unknown.");
+	difference_check("libz.so.1: nanu", "library|libz.so.1|/lib/libz.so.1", "",
+			 "The library libz.so.1 is missing on n2.");
+	difference_check("libz.so.1: cannot open shared object file", "", "", "is unknown.");
+	difference_check("Zeile 3 in /etc/a:3", "content|/etc/a|1", "content|/etc/a|2",
+			 "output names /etc/a, which differs");
+	difference_check("open \"/etc/a\": No such file or directory", "mode|/etc/a|644 a:a", "",
+			 "/etc/a is missing on n2.");
+	difference_check("/run/a: No such file or directory", "mode|/run/a|644 a:a", "",
+			 "is unknown.");
+}
+
 static void phases_add_up_to_the_outage(void **state)
 {
 	static const struct {
@@ -155,6 +186,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(warnings_of_each_sample),
 		cmocka_unit_test(only_what_was_seen_is_a_cause),
+		cmocka_unit_test(a_cause_needs_a_difference_and_no_error_word),
 		cmocka_unit_test(phases_add_up_to_the_outage),
 	};
 

@@ -6,29 +6,30 @@
 
 #include <base/base_phrase.h>
 
-#include <ctype.h>
-
-#define EVIDENCE_MAX	6
+#define EVIDENCE_MAX	10
 #define FILES_MAX	100
 #define PLAIN		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._+@-"
 
-/* Words of messages, separated by "|". */
-#define DENIED		"denied|not permitted|ownership|owned by|not writable|forbidden|" \
-			"not executable|cannot be executed"
-#define ABSENT		"no such|not found|not exist|n't exist|missing|cannot find|n't find"
-#define IN_USE		"already in use|address in use"
-#define ERRORS		DENIED "|" ABSENT "|" IN_USE "|error|emerg|fatal|cannot|can't|could not|" \
-			"unable|invalid|unknown|no space|read-only|exception|panic"
-
 /* ---- messages ---- */
 
-/* Return: the first line that has one of @words, and @name; or NULL. */
-static const char *line_with(const struct drill_case *c, const char *words, const char *name)
+/* Does a line have both texts? */
+static bool line_has(const struct drill_case *c, const char *text, const char *other)
 {
 	drill_each_fact(c->seen, "line", line)
-		if (drill_says(line, words) && strstr(line, name))
-			return line;
-	return NULL;
+		if (strcasestr(line, text) && strstr(line, other))
+			return true;
+	return false;
+}
+
+/* Does a line have @name, and the C library's text for the error @number? */
+static bool line_fails(const struct drill_case *c, int number, const char *name)
+{
+	return line_has(c, strerror(number), name);
+}
+
+static bool is_denied(const struct drill_case *c)
+{
+	return line_fails(c, EACCES, "") || line_fails(c, EPERM, "");
 }
 
 /* The package's storage is on one node only, and so are the files of a running service. */
@@ -38,8 +39,8 @@ static bool is_comparable(const struct drill_case *c, const char *path)
 		if (drill_is_below(path, directory))
 			return false;
 	return !drill_is_below(path, "/proc") && !drill_is_below(path, "/sys") &&
-	       !drill_is_below(path, "/dev") &&
-	       !drill_says(path, ".pid|.sock|.lock|/run/tocsin|/log/tocsin|/../");
+	       !drill_is_below(path, "/dev") && !drill_is_below(path, "/run") &&
+	       !strstr(path, "/../");
 }
 
 /* The directories above it come first. */
@@ -86,29 +87,25 @@ void drill_suspects_add(struct drill_case *c)
 {
 	char name[DRILL_TEXT_MAX];
 
-	drill_each_fact(c->seen, "line", line) {
-		const char *end = strstr(line, ": cannot open shared object"), *at = end;
-
-		while (at && at > line && strchr(PLAIN, at[-1]))
-			at--;
-		if (at != end && *at != '/') {
-			base_str_print(name, sizeof(name), "%.*s", (int)(end - at), at);
-			drill_fact_add(c->needs, "library", name, "");
+	drill_each_fact(c->seen, "line", line)
+		for (const char *at = line; *(at += strcspn(at, PLAIN)); at += strspn(at, PLAIN)) {
+			base_str_print(name, sizeof(name), "%.*s", (int)strspn(at, PLAIN), at);
+			if (*name == '/' && name[1] != '/')
+				path_add(c, name, strlen(name));
+			else if (strstr(name, ".so") && !strchr(name, '/'))
+				drill_fact_add(c->needs, "library", name, "");
 		}
-		if (!drill_says(line, ERRORS "|fail"))
-			continue;
-		for (at = line; (at = strchr(at, '/')); at += strspn(at, PLAIN))
-			if (at[1] != '/' && (at == line || !isalnum((unsigned char)at[-1])))
-				path_add(c, at, strspn(at, PLAIN));
-	}
 }
 
 /* ---- the rules; each returns true if it has found the cause ---- */
 
 static bool library_missing(const struct drill_case *c)
 {
-	const char *name = drill_fact_first(c->needs, "library"), *path, *package;
+	const char *name = NULL, *path, *package;
 
+	drill_each_fact(c->good, "library", there)
+		if (!name && !drill_fact(c->bad, "library", there))
+			name = there;
 	if (!name)
 		return false;
 	path = drill_fact(c->good, "library", name);
@@ -118,9 +115,8 @@ static bool library_missing(const struct drill_case *c)
 		remedy(c, "Install or reinstall %s on %s, or copy the library.", package, c->node);
 	else
 		remedy(c, "Install the library on %s.", c->node);
-	if (path)
-		command(c, "cmcp %s:%s %s:%s && cmexec %s ldconfig", c->model, quoted(path),
-			c->node, quoted(path), c->node);
+	command(c, "cmcp %s:%s %s:%s && cmexec %s ldconfig", c->model, quoted(path), c->node,
+		quoted(path), c->node);
 	return true;
 }
 
@@ -128,7 +124,7 @@ static bool port_taken(const struct drill_case *c)
 {
 	const char *port = drill_fact_first(c->bad, "holder");
 
-	if (!line_with(c, IN_USE, ""))
+	if (!line_fails(c, EADDRINUSE, ""))
 		return false;
 	remedy(c, "Stop the other program on %s, and keep it from starting at boot.", c->node);
 	if (!port) {
@@ -146,10 +142,10 @@ static bool disk_full(const struct drill_case *c)
 {
 	const char *mount = NULL;
 
-	if (!line_with(c, "no space left", ""))
+	if (!line_fails(c, ENOSPC, ""))
 		return false;
 	drill_each_fact(c->bad, "full", full)
-		if (!mount || line_with(c, "no space left", full))
+		if (!mount || line_fails(c, ENOSPC, full))
 			mount = full;
 	cause(c, "%s%s is full on %s.", mount ? "The file system " : "A file system", mount ?: "",
 	      c->node);
@@ -163,7 +159,7 @@ static bool account_missing(const struct drill_case *c, const char *noun, const 
 		const char *id = drill_fact(c->good, kind, name);
 
 		if (drill_fact(c->bad, kind, name) ||
-		    !(line_with(c, ERRORS "|fail", name) || line_with(c, "credentials", noun)))
+		    !(line_has(c, name, "") || drill_fact(c->needs, noun, name)))
 			continue;
 		cause(c, "The %s %s does not exist on %s.", noun, name, c->node);
 		remedy(c, "Create the %s with the %s that it has on %s.", noun, kind, c->model);
@@ -190,7 +186,7 @@ static const char *files_of(const struct drill_case *c, const char *kind, const 
 
 	if (directory && *directory)
 		return directory;
-	return line_with(c, DENIED, "") ? "" : NULL;
+	return is_denied(c) ? "" : NULL;
 }
 
 static bool id_differs(const struct drill_case *c, const char *noun, const char *kind)
@@ -219,8 +215,7 @@ static bool ids_differ(const struct drill_case *c)
 
 static bool ids_denied(const struct drill_case *c)
 {
-	return (base_json_is(c->step, "fault", "owner") || line_with(c, DENIED "|uid|gid", "")) &&
-	       ids_differ(c);
+	return (base_json_is(c->step, "fault", "owner") || is_denied(c)) && ids_differ(c);
 }
 
 /* A server that runs unconfined needs no labels, so a denial must have been seen. */
@@ -229,7 +224,7 @@ static bool labels_missing(const struct drill_case *c)
 	const char *directory = drill_fact_first(c->seen, "unlabelled");
 
 	if (!directory || !drill_fact(c->seen, "selinux", "enforcing") ||
-	    !line_with(c, DENIED "|" PHRASE_PROBE_HTTP "403", ""))
+	    !(is_denied(c) || line_has(c, PHRASE_PROBE_HTTP "403", "")))
 		return false;
 	cause(c, "The service is denied access, and %s has no SELinux label.",
 	      drill_fact(c->seen, "unlabelled", directory));
@@ -249,7 +244,7 @@ static bool file_missing(const struct drill_case *c)
 {
 	drill_each_fact(c->good, "mode", path) {
 		if (drill_fact(c->bad, "mode", path) || !is_comparable(c, path) ||
-		    !(drill_fact(c->needs, "program", path) || line_with(c, ABSENT, path)))
+		    !(drill_fact(c->needs, "program", path) || line_fails(c, ENOENT, path)))
 			continue;
 		cause(c, "%s is missing on %s.", path, c->node);
 		return copy_advise(c, path);
@@ -264,7 +259,7 @@ static bool mode_differs(const struct drill_case *c)
 		const char *bad = drill_fact(c->bad, "mode", path);
 
 		/* A file has lost its owner if the user was renumbered. */
-		if (!bad || !owner || !strcmp(good, bad) || !line_with(c, DENIED, path) ||
+		if (!bad || !owner || !strcmp(good, bad) || !line_has(c, "", path) ||
 		    !is_comparable(c, path) || (strstr(bad, "UNKNOWN") && ids_differ(c)))
 			continue;
 		cause(c, "The permissions of %s are %s on %s, but %s on %s.", path, bad, c->node,
@@ -284,8 +279,7 @@ static bool content_differs(const struct drill_case *c, const char *path, const 
 	const char *bad = drill_fact(c->bad, "content", path);
 
 	if (!c->good || !strcmp(good ?: "", bad ?: "") || drill_is_below(path, "/var/log") ||
-	    drill_is_below(path, "/var/lib") || drill_is_below(path, "/run") ||
-	    !is_comparable(c, path))
+	    drill_is_below(path, "/var/lib") || !is_comparable(c, path))
 		return false;
 	if (!good) {
 		cause(c, "%s %s, which %s has and %s has not.", preface, path, c->node, c->model);
@@ -309,7 +303,7 @@ static bool named_file_differs(const struct drill_case *c)
 {
 	drill_each_fact(c->needs, "file", path)
 		if (drill_fact(c->bad, "content", path) &&
-		    content_differs(c, path, "The service reports an error in"))
+		    content_differs(c, path, "The service's output names"))
 			return true;
 	return false;
 }
@@ -328,7 +322,8 @@ static bool probe_blocked(const struct drill_case *c)
 {
 	const char *rule = drill_fact_first(c->seen, "rule");
 
-	if (!rule || !line_with(c, PHRASE_PROBE_SILENT "|timed out|refused", "probe"))
+	if (!rule || !(line_has(c, PHRASE_PROBE_SILENT, "probe") ||
+		       line_fails(c, ETIMEDOUT, "probe") || line_fails(c, ECONNREFUSED, "probe")))
 		return false;
 	cause(c, "The probe gets no answer, and a firewall on %s blocks its port: %s", c->node,
 	      rule);
@@ -375,7 +370,8 @@ static const struct fault {
 	{ NULL, "Repair that. The package's log and the journal on that node say more.", false },
 };
 
-static void evidence_add(const struct drill_case *c, const char *words)
+/* Of many lines, the first and the last ones stay. */
+static void evidence_add(const struct drill_case *c)
 {
 	json_t *lines = json_object_get(c->step, "evidence");
 	const json_t *known;
@@ -384,13 +380,15 @@ static void evidence_add(const struct drill_case *c, const char *words)
 	drill_each_fact(c->seen, "line", line) {
 		/* The same message comes again, with another time or prefix. */
 		const char *end = line + (strlen(line) > 40 ? strlen(line) - 40 : 0);
-		bool wanted = drill_says(line, words) && !base_json_is(c->step, "seen", line);
+		bool wanted = !base_json_is(c->step, "seen", line);
 
 		json_array_foreach(lines, at, known)
 			wanted &= !strstr(json_string_value(known), end);
-		if (wanted && json_array_size(lines) < EVIDENCE_MAX)
+		if (wanted)
 			json_array_append_new(lines, utf8_string(line));
 	}
+	while (json_array_size(lines) > EVIDENCE_MAX)
+		json_array_remove(lines, EVIDENCE_MAX / 2);
 }
 
 /* The surest come first. */
@@ -426,7 +424,7 @@ static void ruled_out_add(const struct drill_case *c)
 }
 
 /* No rule applies. A difference between the nodes is only a lead, and follows what was seen. */
-static void rest_explain(const struct drill_case *c, const char *said)
+static void rest_explain(const struct drill_case *c)
 {
 	bool client = base_json_is(c->step, "fault", "client");
 	json_auto_t *observed = NULL;
@@ -438,29 +436,23 @@ static void rest_explain(const struct drill_case *c, const char *said)
 		       c->node);
 	if (client && drill_network_deaf(c)) {
 		observed = base_json_text_copy(c->step, "cause");
-	} else if (said && !client) {
-		observed = utf8_sprintf("On %s the service reports: %s", c->node, said);
 	} else {
 		observed = utf8_string("The cause is unknown.");
 		ruled_out_add(c);
 	}
 	cause(c, "%s", json_string_value(observed));
-	if ((client || !said) && (ids_differ(c) || settings_differ(c)))
+	if (ids_differ(c) || settings_differ(c))
 		cause(c, "%s %s", json_string_value(observed), base_json_text(c->step, "cause"));
 }
 
 void drill_cause_find(const struct drill_case *c)
 {
 	const struct fault *fault = faults;
-	const char *said;
 
 	while (fault->name && !base_json_is(c->step, "fault", fault->name))
 		fault++;
 	json_object_set_new(c->step, "evidence", json_array());
-	evidence_add(c, ERRORS);
-	said = json_string_value(json_array_get(json_object_get(c->step, "evidence"), 0));
-	if (!said)
-		evidence_add(c, "fail|exit");
+	evidence_add(c);
 	for (size_t i = 0; !fault->final && i < sizeof(rules) / sizeof(rules[0]); i++)
 		if (rules[i](c))
 			return reload_add(c);
@@ -470,6 +462,6 @@ void drill_cause_find(const struct drill_case *c)
 	else if (fault->name)
 		cause(c, "%s fails its check: %s", c->node, base_json_text(c->step, "seen"));
 	else
-		rest_explain(c, said);
+		rest_explain(c);
 	reload_add(c);
 }

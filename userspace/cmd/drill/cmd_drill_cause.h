@@ -20,7 +20,7 @@ struct drill_case {
 
 /* Removes the lines from @seen that the package also prints where it works. */
 void drill_usual_drop(json_t *seen, const json_t *usual);
-/* Adds the files and libraries that the error messages name to @c->needs. */
+/* Adds the files and libraries that the lines name to @c->needs. */
 void drill_suspects_add(struct drill_case *c);
 /* Sets cause, remedy, evidence and perhaps command and ruled_out in @c->step. */
 void drill_cause_find(const struct drill_case *c);

@@ -189,6 +189,9 @@ void drill_changes_collect(struct drill *drill)
 		pthread_mutex_lock(&one->lock);
 		one->stopped = true;
 		pthread_mutex_unlock(&one->lock);
+		/* The thread must live until it has ended the process on the node. */
+		if (!gap && is_current(drill, one))
+			ticks_await(one, LAST_TICKS);
 		if (gap || *one->gap)
 			drill_set(drill->unwatched, node, "%s", gap ?: one->gap);
 		files_collect(drill, one);

@@ -10,7 +10,6 @@
 #include <sys/time.h>
 
 #define MESSAGE_NS	BASE_NS_PER_S
-#define MISSING		"no such file|can't open|cannot open|no module named|command not found"
 
 /* @line, @used: of each stream; @lock: of @tally and @stopped */
 struct drill_client {
@@ -163,7 +162,7 @@ static json_t *obstacle_find(struct drill *drill, const char *node)
 	drill_client_stop(client);
 	if (tally.served || (strcmp(tally.why, PHRASE_PROBE_EXIT "126") &&
 			     strcmp(tally.why, PHRASE_PROBE_EXIT "127") &&
-			     !drill_says(tally.said, MISSING)))
+			     !strstr(tally.said, strerror(ENOENT))))
 		return NULL;
 	return utf8_sprintf("%s%s%s", tally.why, *tally.said ? ": " : "", tally.said);
 }

@@ -56,9 +56,6 @@ void drill_explain(struct drill *drill, json_t *step, json_t *seen)
 		drill_each_fact(c.bad, "unresolved", name)
 			drill_fact_add(more, "library", name, "");
 		c.good = drill_facts_ask(drill, c.model, "compare", more);
-		/* ldd misses a library on both nodes if the service sets its own search path. */
-		drill_each_fact(c.good, "library", name)
-			drill_fact_add(c.needs, "library", name, "");
 	}
 	drill_cause_find(&c);
 	if (json_object_get(step, "ruled_out") && json_array_size(drill->warnings))

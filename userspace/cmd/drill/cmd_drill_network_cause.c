@@ -4,6 +4,8 @@
 
 #include <base/base_phrase.h>
 
+#define CURL_HTTP_ERROR	"returned error"
+
 #define append(list, ...)	json_array_append_new(list, utf8_sprintf(__VA_ARGS__))
 
 static bool client_looped(const struct drill_case *c)
@@ -53,7 +55,8 @@ static bool port_blocked(const struct drill_case *c)
 	bool local = drill_fact(c->seen, "local", "served");
 
 	if (!rule || !port || !(local || drill_fact(c->seen, "local", "listens")) ||
-	    drill_says(base_json_text(c->step, "seen"), PHRASE_PROBE_HTTP "|returned error"))
+	    strstr(base_json_text(c->step, "seen"), PHRASE_PROBE_HTTP) ||
+	    strstr(base_json_text(c->step, "seen"), CURL_HTTP_ERROR))
 		return false;
 	cause(c, "A firewall blocks %sport %.*s on %s: the service %s there, but another node does "
 	      "not reach it.", strstr(port, "/udp") ? "UDP " : "", (int)strcspn(port, "/"), port,

@@ -15,21 +15,6 @@ void drill_set(json_t *object, const char *member, const char *format, ...)
 	utf8_object_set_new(object, member, utf8_string(text));
 }
 
-bool drill_says(const char *line, const char *words)
-{
-	char word[40];
-
-	for (; *words; words += *words == '|') {
-		size_t length = strcspn(words, "|");
-
-		base_str_print(word, sizeof(word), "%.*s", (int)length, words);
-		if (strcasestr(line, word))
-			return true;
-		words += length;
-	}
-	return false;
-}
-
 bool drill_is_below(const char *path, const char *directory)
 {
 	size_t length = strlen(directory);

@@ -11,8 +11,6 @@
 void drill_set(json_t *object, const char *member, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 
-/* Does @line contain one of @words, which are separated by "|"? The case does not matter. */
-bool drill_says(const char *line, const char *words);
 /* Is @path that directory, or something in it? */
 bool drill_is_below(const char *path, const char *directory);
 
