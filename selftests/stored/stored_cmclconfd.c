@@ -125,10 +125,14 @@ static void record_print(const json_t *record)
 	json_array_foreach(json_object_get(list, "folded"), i, item)
 		MEMBERS_PRINT(item, "package", "cause", "incidents", "begin_us", "end_us");
 	json_object_foreach(json_object_get(record, "drills"), package, item) {
+		json_auto_t *summary = NULL;
+
 		MUST(digest_of(stored_conf(), package, digest));
+		summary = incident_drill_summary(item, digest);
+		/* The status renames the result of a drill that has not tested the data. */
+		json_object_set(summary, "result", json_object_get(item, "result"));
 		printf("drill of %s: ", package);
-		MEMBERS_PRINT(incident_drill_summary(item, digest), "result", "passed_us",
-			      "changed");
+		MEMBERS_PRINT(summary, "result", "passed_us", "changed");
 	}
 }
 

@@ -356,6 +356,18 @@ static bool crash_is_drill(int run, const char *service)
 	return last_is_drill();
 }
 
+static void a_stored_drill_passes_only_with_its_data(void **unused)
+{
+	json_auto_t *old = json_pack("{s:s,s:{}}", "result", "passed", "passed");
+	json_auto_t *new = json_pack("{s:s,s:{s:b}}", "result", "passed", "passed", "data_tested",
+				     true);
+	json_auto_t *untested = incident_drill_summary(old, "");
+	json_auto_t *tested = incident_drill_summary(new, "");
+
+	assert_string_equal(base_json_text(untested, "result"), "data_not_tested");
+	assert_string_equal(base_json_text(tested, "result"), "passed");
+}
+
 static void only_the_announced_fault_is_a_drill(void **unused)
 {
 	start("123", "d", 1, 1, PKG_WHY_ADMIN);
@@ -434,6 +446,7 @@ int main(void)
 		TEST(members_at_a_join_are_unfetched_until_a_fetch),
 		TEST(replica_fails_below_primary), TEST(only_the_last_node_saw_the_halt),
 		TEST(halted_in_its_first_start), TEST(only_the_announced_fault_is_a_drill),
+		TEST(a_stored_drill_passes_only_with_its_data),
 		TEST(last_view_dies_with_its_nodes), TEST(first_side_of_a_split_stays),
 		TEST(second_side_of_a_split_stays),
 	};

@@ -89,6 +89,9 @@ json_t *incident_drill_summary(const json_t *drill, const char *digest)
 	json_t *summary = utf8_pack("{s:s,s:I}", "result", base_json_text(drill, "result"),
 				    "time_us", base_json_int(drill, "time_us"));
 
+	/* Up to 0.6 a drill has "passed" without a test of the data. */
+	if (base_json_is(drill, "result", "passed") && !base_json_flag(passed, "data_tested"))
+		json_object_set_new(summary, "result", json_string("data_not_tested"));
 	if (passed)
 		json_object_update_new(summary, utf8_pack(
 			"{s:I,s:b,s:b,s:b,s:b,s:I}", "passed_us", base_json_int(passed, "time_us"),
