@@ -46,11 +46,10 @@ FOREIGN = {
     },
     "libc and coreutils": {
         "No such file or directory", "Permission denied", "read-only file system",
-        "no space left", ": cannot open shared object", "block special file $(printf '%x %x' ",
+        "no space left", "block special file $(printf '%x %x' ",
     },
     "services and their clients": {
-        "ABSENT", "DENIED", "IN_USE", "MISSING", "TASK_SUMMARY", "|returned error",
-        "# written by ${program##*/}",
+        "TASK_SUMMARY", "returned error",
     },
     "DRBD": {
         " attach ", "exists peer-device ",
@@ -90,7 +89,7 @@ REPEATED = {"%s had reported earlier: %s.",
 
 COMPARES = re.compile(r"\b(?:str(?:case)?str|strn?(?:case)?cmp|mem(?:cmp|mem)|sscanf|fnmatch"
                       r"|begins\w*|after|base_json_(?:is|has|find)|(?:view|story|fact)_(?:is|has)"
-                      r"|drill_says|line_with)\(")
+                      r"|line_has)\(")
 # A word beside a blank. Keys ("what=step "), options and paths are no words.
 WORD = re.compile(r"(?:^| )[A-Za-z]{2,}[:;,.]? | [A-Za-z]{2,}[:;,.]?$")
 # Even a single word is refused where it is searched in one of these.

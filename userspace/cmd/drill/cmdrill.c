@@ -23,7 +23,7 @@
 #define COMMAND_MAX	1000
 
 static const struct cmd_help help = {
-	.usage = "[-ft] [--reset] [--json] [--settle SECONDS] [--accept WHAT]... [CLIENT] [DATA] PACKAGE\n"
+	.usage = "[-ft] [OPTION]... [CLIENT] [DATA] PACKAGE\n"
 		 "--restore [-f] [--json] PACKAGE\n"
 		 "--fence NODE [-ft] [--outlet] [--json]",
 	.text =

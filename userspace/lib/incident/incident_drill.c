@@ -91,7 +91,7 @@ json_t *incident_drill_summary(const json_t *drill, const char *digest)
 
 	/* Up to 0.6 a drill has "passed" without a test of the data. */
 	if (base_json_is(drill, "result", "passed") && !base_json_flag(passed, "data_tested"))
-		json_object_set_new(summary, "result", json_string("data_not_tested"));
+		json_object_set_new(summary, "result", utf8_string("data_not_tested"));
 	if (passed)
 		json_object_update_new(summary, utf8_pack(
 			"{s:I,s:b,s:b,s:b,s:b,s:I}", "passed_us", base_json_int(passed, "time_us"),
