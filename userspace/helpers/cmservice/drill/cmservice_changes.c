@@ -2,6 +2,7 @@
 #include "cmservice_changes.h"
 #include "cmservice.h"
 
+#include <base/base_json.h>
 #include <conf/conf_agent.h>
 
 #include <ctype.h>
@@ -12,6 +13,7 @@
 #include <poll.h>
 #include <sched.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/fanotify.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
@@ -26,17 +28,21 @@
 #define BURST		100
 #define REST_US		1000
 
-/* @held: files that are not printed yet, the oldest first */
+/**
+ * struct watch
+ * @printed: has "DEVICE INODE" for each file that was printed as changed
+ * @held: files that are not printed yet, the oldest first; @path: at the first event
+ */
 struct watch {
 	int group, count;
 	char **cgroups;
 	struct timespec began;
+	json_t *printed;
 	unsigned int events, held_count;
 	struct held {
 		int fd;
 		bool known;
-		dev_t device;
-		ino_t inode;
+		char key[48], *path;
 		u64 seen_ns;
 	} held[HELD_MAX];
 };
@@ -97,21 +103,46 @@ static int writer_judge(const struct watch *watch, pid_t pid)
 	return 0;
 }
 
+/* Return: the new text of the file's path, without control characters. */
+static char *path_of(int fd)
+{
+	char link[32], *path = calloc(1, PATH_MAX + 1);
+
+	core_assert(path);
+	base_str_print(link, sizeof(link), "/proc/self/fd/%d", fd);
+	for (ssize_t i = readlink(link, path, PATH_MAX); i-- > 0;)
+		if (iscntrl((unsigned char)path[i]))
+			path[i] = '?';
+	return path;
+}
+
+/*
+ * When a unit's own mounts end, the paths of their files lose the mount point.
+ * Return: the length of that part of @first which @now lacks.
+ */
+static int mount_point_lost(const char *first, const char *now)
+{
+	const char *first_end = strrchr(first, '/'), *now_end = strrchr(now, '/');
+	ptrdiff_t lost = first_end && now_end ? (first_end - first) - (now_end - now) : 0;
+
+	return lost > 0 && !memcmp(first + lost, now, (size_t)(now_end - now)) ? (int)lost : 0;
+}
+
 /* Prints the oldest held file under its present name, unless it was deleted. */
 static void oldest_release(struct watch *watch)
 {
 	const struct held *held = watch->held;
-	char link[32], path[PATH_MAX];
+	char *path = path_of(held->fd);
 	struct stat file;
-	ssize_t size;
 
-	base_str_print(link, sizeof(link), "/proc/self/fd/%d", held->fd);
-	size = readlink(link, path, sizeof(path));
-	for (ssize_t i = 0; i < size; i++)
-		if (iscntrl((unsigned char)path[i]))
-			path[i] = '?';
-	if (!fstat(held->fd, &file) && file.st_nlink && size > 0)
-		printf("%s %.*s\n", held->known ? "changed" : "unknown", (int)size, path);
+	if (!fstat(held->fd, &file) && file.st_nlink) {
+		printf("%s %.*s%s\n", held->known ? "changed" : "unknown",
+		       mount_point_lost(held->path, path), held->path, path);
+		if (held->known)
+			utf8_object_set_new(watch->printed, held->key, json_true());
+	}
+	free(path);
+	free(held->path);
 	close(held->fd);
 	memmove(watch->held, held + 1, --watch->held_count * sizeof(*held));
 }
@@ -129,23 +160,25 @@ static bool has_changed(const struct watch *watch, const struct stat *file, u64 
 static bool event_hold(struct watch *watch, const struct fanotify_event_metadata *event)
 {
 	int writer = writer_judge(watch, event->pid);
+	struct held new = { event->fd, writer > 0, .seen_ns = base_clock_ns() };
 	struct stat file;
 
 	if (!writer || fstat(event->fd, &file) || !has_changed(watch, &file, event->mask))
 		return false;
-	for (unsigned int i = 0; i < watch->held_count; i++) {
-		struct held *held = &watch->held[i];
-
-		if (held->device == file.st_dev && held->inode == file.st_ino) {
-			held->known |= writer > 0;
+	base_str_print(new.key, sizeof(new.key), "%llu %llu", (unsigned long long)file.st_dev,
+		       (unsigned long long)file.st_ino);
+	/* The last process of a unit closes its files after the end of the unit's mounts. */
+	if (!(event->mask & FAN_MODIFY) && json_object_get(watch->printed, new.key))
+		return false;
+	for (unsigned int i = 0; i < watch->held_count; i++)
+		if (!strcmp(watch->held[i].key, new.key)) {
+			watch->held[i].known |= new.known;
 			return false;
 		}
-	}
 	if (watch->held_count == HELD_MAX)
 		oldest_release(watch);
-	watch->held[watch->held_count++] = (struct held){
-		event->fd, writer > 0, file.st_dev, file.st_ino, base_clock_ns(),
-	};
+	new.path = path_of(event->fd);
+	watch->held[watch->held_count++] = new;
 	return true;
 }
 
@@ -174,7 +207,7 @@ int service_changes_watch(int count, char **cgroups)
 	struct watch watch = {
 		.group = fanotify_init(FAN_CLOEXEC | FAN_NONBLOCK,
 				       O_RDONLY | O_NONBLOCK | O_LARGEFILE | O_CLOEXEC),
-		.count = count, .cgroups = cgroups,
+		.count = count, .cgroups = cgroups, .printed = json_object(),
 	};
 	int err = watch.group < 0 ? -errno : disks_mark(watch.group);
 	u64 tick_ns = 0;
