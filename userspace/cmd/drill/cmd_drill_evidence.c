@@ -27,7 +27,7 @@ json_t *drill_evidence_secure(struct drill *drill, const json_t *step)
 	json_object_update_new(seen, output_of(drill, node));
 	drill_fact_add(seen, "line", view_text(step, "seen"), "");
 	drill_network_look(drill, step, seen);
-	/* The client may fail because the service has other data there. */
+	/* The client may fail because the service has other sockets there. */
 	if (view_is(step, "fault", "client") && strcmp(node, drill->home))
 		drill_survey(drill, node);
 	return seen;
@@ -56,9 +56,6 @@ void drill_explain(struct drill *drill, json_t *step, json_t *seen)
 		drill_each_fact(c.bad, "unresolved", name)
 			drill_fact_add(more, "library", name, "");
 		c.good = drill_facts_ask(drill, c.model, "compare", more);
-		/* ldd misses a library on both nodes if the service sets its own search path. */
-		drill_each_fact(c.good, "library", name)
-			drill_fact_add(c.needs, "library", name, "");
 	}
 	drill_cause_find(&c);
 	if (json_object_get(step, "ruled_out") && json_array_size(drill->warnings))
