@@ -37,6 +37,8 @@ def package(name, where="n1", nodes=("n1", "n2", "n3"), **more):
            "services": [{"name": name[:20] + "-srv", "status": status, "max_restarts": 3,
                          "restarts": 0}]}
     out.update(more)
+    if out["state"] == "running":
+        out.setdefault("failover", "ready")
     out["nodes"] = [{"name": n, "order": i, "switching": True, "current": n == out["node"]}
                     for i, n in enumerate(nodes)]
     return out

@@ -1,30 +1,23 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Clusters for which the answer to "May one more node fail?" depends on more than one problem."""
-from cluster import package
-from problem_cases import (DOUBT, NO, STUCK, node_halted, quorum_server_down, standby_not_ready,
-                           web)
+from problem_cases import DOUBT, NO, STUCK, node_halted, quorum_server_down, standby_not_ready, web
 
 
 def only_standby_not_ready(cluster):
-    web(cluster, "n1", nodes=("n1", "n2"))
+    web(cluster, "n1", nodes=("n1", "n2"), failover="check", failover_node="n2")
     standby_not_ready(cluster)
 
 
-def predecessor_not_ready(cluster):
-    only_standby_not_ready(cluster)
-    cluster.packages[1] = package("db", dependencies=[
-        {"name": "d", "package": "web", "condition": "UP", "location": "same_node"}])
+def displaced_by_another_loss(cluster):
+    web(cluster, "n1", failover="other_node", failover_node="n2")
 
 
-def resource_down_on_standbys(cluster):
-    web(cluster, "n1", generic_resources=[{"name": "san", "up_criteria": ">= 10"}])
-    for node, value in zip(cluster.nodes, (10, 9, 0)):
-        node["generic_resources"] = [{"name": "san", "value": value}]
+def one_standby_has_failed(cluster):
+    web(cluster, "n1")["nodes"][1]["unready"] = "start"
 
 
-def resource_unknown_on_standbys(cluster):
-    web(cluster, "n1",
-        generic_resources=[{"name": "san", "evaluation_type": "before_package_start"}])
+def no_answer(cluster):
+    del web(cluster, "n1")["failover"]
 
 
 def standby_does_not_answer(cluster):
@@ -37,14 +30,14 @@ def other_member_lacks_the_server(cluster):
 
 
 def package_of_one_node(cluster):
-    web(cluster, "n1", nodes=("n1",))
+    web(cluster, "n1", nodes=("n1",), failover="no_node")
 
 
 def running_in_maintenance(cluster):
     web(cluster, "n1", state="maintenance", maintenance=True)
 
 
-COMBINED = {only_standby_not_ready: STUCK, predecessor_not_ready: "Not for all: web and db would",
-            resource_down_on_standbys: STUCK, other_member_lacks_the_server: NO,
-            resource_unknown_on_standbys: STUCK, standby_does_not_answer: f"{DOUBT} n2 could not",
+COMBINED = {only_standby_not_ready: STUCK, displaced_by_another_loss: STUCK,
+            one_standby_has_failed: f"{DOUBT} n2 is not ready for web", no_answer: "Not known",
+            other_member_lacks_the_server: NO, standby_does_not_answer: f"{DOUBT} n2 could not",
             package_of_one_node: STUCK, running_in_maintenance: STUCK}

@@ -430,13 +430,13 @@ def auto_run_disabled(cluster):
 
 @case(STUCK)
 def no_failover_node(cluster):
-    for node in web(cluster, "n1")["nodes"][1:]:
+    for node in web(cluster, "n1", failover="no_node")["nodes"][1:]:
         node["switching"] = False
 
 
 @case(STUCK)
 def no_replica_ready(cluster):
-    web(cluster, "n1", primary_of="replicas")
+    web(cluster, "n1", primary_of="replicas", failover="replica", failover_node="n2")
     cluster.packages.append(package("replicas", "n1", instances=[
         {"name": name, "status": "up", "state": "running", "role": role, "score": score}
         for name, role, score in (("n1", "primary", 1), ("n2", "replica", -1),

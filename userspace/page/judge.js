@@ -82,7 +82,10 @@ export function packageState(p) {
 
 /* ---- one more failure ---- */
 
-/* Would the packages go on running if any one node failed now? The list of problems decides. */
+/*
+ * Would the packages go on running if any one node failed now? The package manager answers for
+ * each package, and the problems tell what is in the way of its takeovers.
+ */
 export function survival(data) {
 	const find = (problems, ...values) =>
 		(problems || []).find((one) => values.includes(one.takeover));
@@ -90,9 +93,9 @@ export function survival(data) {
 	const tie = find(data.problems, "tie");
 	const doubt = find(data.problems, "stalled", "unfit", "doubtful");
 	const unchecked = (data.versions || []).filter((one) => one.unchecked);
-	/* A package that is configured for one node has no problem to say so. */
 	const stuck = data.packages.filter((p) => p.node &&
-		(p.nodes.length < 2 || find(p.problems, "none")));
+		((p.failover && p.failover !== "ready") || find(p.problems, "none")));
+	const unanswered = data.packages.some((p) => p.state === "running" && !p.failover);
 
 	if (data.nodes.length && data.nodes.every((node) => node.state === "halted"))
 		return { level: "off", words: "No node is up", text: "" };
@@ -104,6 +107,8 @@ export function survival(data) {
 	if (stuck.length)
 		return { level: "warn", words: "Not for all", text:
 			`${names(stuck.map((p) => p.name))} would stay down` };
+	if (unanswered)
+		return { level: "unknown", words: "Not known", text: "" };
 	if (doubt)
 		return { level: "warn", words: "Not certain", text: titleOf(doubt) };
 	if (unchecked.length)

@@ -142,6 +142,10 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 	snapshot->package[web] = (struct pkg_status){
 		.status = PKG_STATUS_UP, .state = PKG_RUNNING, .node = 1, .run = 1,
 	};
+	snapshot->failover_members = (struct pkg_failover_members){ .count = 2, .id = { 1, 2 } };
+	snapshot->failover[web] = (struct pkg_failover_facts){
+		.on = 1, .failed = 2, .auto_run = true,
+	};
 	snapshot->addresses.count = sizeof(address_states);
 	for (u16 i = 0; i < snapshot->addresses.count; i++)
 		snapshot->addresses.entry[i] = (struct cmcld_address){

@@ -6,6 +6,7 @@
 
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
+#include <pkg/pkg_failover.h>
 
 #define CHAIN	5
 
@@ -164,6 +165,24 @@ static void all_are_placed(void **state)
 	view_without(2);
 }
 
+static void all_can_fail_over(void **state)
+{
+	static struct pkg_failover_facts facts[CONF_PACKAGES_MAX];
+	static struct pkg_failover_answer answer[CONF_PACKAGES_MAX];
+	struct pkg_failover_members members;
+	struct pkg *work = malloc(pkg_size());
+	double begin_ms = cpu_ms(), taken_ms;
+
+	pkg_failover_take(pkg, &members, facts);
+	taken_ms = cpu_ms();
+	pkg_failover_find(work, conf, &members, facts, answer);
+	print_message("# failover: facts taken in %.1f ms; answers found in %.0f ms\n",
+		      taken_ms - begin_ms, cpu_ms() - taken_ms);
+	for (u16 p = 0; p < CONF_PACKAGES_MAX; p++)
+		assert_int_equal(answer[p].verdict, PKG_FAILOVER_READY);
+	free(work);
+}
+
 /* The worst case: most packages try every node twice, and have to say why they wait. */
 static void most_do_not_fit(void **state)
 {
@@ -208,6 +227,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(all_are_placed),
+		cmocka_unit_test(all_can_fail_over),
 		cmocka_unit_test(most_do_not_fit),
 		cmocka_unit_test(status_has_every_slot),
 	};

@@ -71,6 +71,8 @@ static void assume_needs(const struct eval *eval, u16 index, const json_t *packa
 	const char *name;
 	json_t *use;
 
+	if (json_object_get(eval_part(package, "node:", node->name), "unready"))
+		pkg_preview_unfit(eval->room, index, node->id, PKG_WHY_NONE);
 	json_object_foreach(json_object_get(package, "monitored_subnet:"), name, use)
 		if (says(eval_part(there, "subnet:", name), "status", "down") &&
 		    has_refuge(eval, package, name))

@@ -66,7 +66,7 @@ static const char *kept_remedy(const struct problem_search *search, const char *
 	size_t at;
 
 	json_array_foreach(json_object_get(search->status, "packages"), at, package)
-		if (problem_needs_node(search, package, name))
+		if (problem_needs_node(package, name))
 			base_str_print(names + strlen(names), sizeof(names) - strlen(names), "%s%s",
 				       *names ? ", " : "", name_of(package));
 	base_str_print(text, TEXT_MAX, "Repair that file system. The node stays for %s, which no "

@@ -351,107 +351,44 @@ bool problem_may_take(const struct problem_search *search, const json_t *package
 	       !base_json_is(node, "storage", "down") && !fails_checks(search, package, name);
 }
 
-/* A package that it needs on its node, and that may not run on @node; or NULL. */
-static const char *left_behind(const struct problem_search *search, const json_t *package,
-			       const char *node, json_t *seen)
+/* Does the package manager say that no node would take it over? */
+static bool lacks_failover(const json_t *package)
 {
-	const json_t *packages = json_object_get(search->status, "packages"), *dependency;
-	const char *found = NULL;
-	size_t at;
-
-	json_array_foreach(json_object_get(package, "dependencies"), at, dependency) {
-		const char *name = base_json_text(dependency, "package");
-		const json_t *other;
-
-		if (found || json_object_get(seen, name) ||
-		    !base_json_is(dependency, "condition", "UP") ||
-		    !base_json_is(dependency, "location", "same_node"))
-			continue;
-		utf8_object_set_new(seen, name, json_true());
-		other = base_json_named(packages, name);
-		if (other)
-			found = problem_may_take(search, other, node) ?
-				left_behind(search, other, node, seen) : name;
-	}
-	return found;
+	return json_object_get(package, "failover") &&
+	       !base_json_is(package, "failover", "ready") &&
+	       !base_json_is(package, "failover", "other_node");
 }
 
-/* Is it a primary, whose replica on @node may not be promoted? */
-static bool replica_unready(const struct problem_search *search, const json_t *package,
-			    const char *node)
+bool problem_needs_node(const json_t *package, const char *name)
 {
-	const json_t *replicas = base_json_named(json_object_get(search->status, "packages"),
-						 base_json_text(package, "primary_of"));
-	const json_t *one = base_json_named(json_object_get(replicas, "instances"), node);
-
-	return replicas && (!base_json_is(one, "role", "replica") ||
-			    !json_is_integer(json_object_get(one, "score")) ||
-			    base_json_int(one, "score") < 0);
-}
-
-bool problem_needs_node(const struct problem_search *search, const json_t *package,
-			const char *name)
-{
-	const json_t *node;
-	size_t at;
-
 	if (is_multi_node(package) || !base_json_is(package, "node", name) ||
 	    base_json_is(package, "state", "halted") || change_of(package))
 		return false;
-	if (!base_json_flag(package, "auto_run") || !base_json_is(package, "state", "running"))
-		return true;
-	json_array_foreach(json_object_get(package, "nodes"), at, node) {
-		json_auto_t *seen = json_object();
-
-		if (!base_json_flag(node, "current") &&
-		    problem_may_take(search, package, name_of(node)) &&
-		    !left_behind(search, package, name_of(node), seen) &&
-		    !replica_unready(search, package, name_of(node)))
-			return false;
-	}
-	return true;
+	return !base_json_is(package, "state", "running") || lacks_failover(package);
 }
 
 /* A package with one node has no failover to lose; with one member the cluster has lost it. */
 static void find_failover(const struct problem_search *search, const json_t *package)
 {
-	const json_t *node, *nodes = json_object_get(package, "nodes");
 	const struct problem_error error = problem_error_elsewhere(package);
-	char why[TEXT_MAX] = "";
-	const char *unfit = NULL;
-	bool unready = false;
-	size_t at;
+	struct problem_found found = { "no_failover_node", name_of(package),
+				       .why = base_json_text(package, "failover_why") };
 
-	if (json_array_size(nodes) < 2 || is_multi_node(package))
+	if (json_array_size(json_object_get(package, "nodes")) < 2 || is_multi_node(package))
 		return;
-	if (!base_json_flag(package, "auto_run")) {
+	/* Then the node to look at is in the problem of the package that it needs. */
+	if (!base_json_is(package, "failover", "dependency"))
+		found.node = base_json_text(package, "failover_node");
+	if (!base_json_flag(package, "auto_run"))
 		problem_add(search, "auto_run_disabled", name_of(package));
-		return;
-	}
-	json_array_foreach(nodes, at, node) {
-		json_auto_t *seen = json_object();
-		const char *needed;
-
-		if (base_json_flag(node, "current"))
-			continue;
-		if (fails_checks(search, package, name_of(node)))
-			unfit = name_of(node);
-		if (!problem_may_take(search, package, name_of(node)))
-			continue;
-		needed = left_behind(search, package, name_of(node), seen);
-		if (!needed && !replica_unready(search, package, name_of(node)))
-			return;
-		unready |= !needed;
-		if (needed)
-			base_str_print(why, sizeof(why), "it needs %s, which may not run on %s",
-				       needed, name_of(node));
-	}
-	if (unready)
+	else if (base_json_is(package, "failover", "replica"))
 		problem_add(search, "no_replica_ready", name_of(package),
 			    base_json_text(package, "primary_of"));
-	else if (problem_member_count(search) > 1)
-		problem_add_with_node(search, package, (struct problem_found){
-			"no_failover_node", name_of(package), .node = unfit, .why = why }, &error);
+	else if (base_json_is(package, "failover", "start"))
+		problem_add(search, found.id, found.object, NULL, found.node, found.why,
+			    .remedy = PROBLEM_START_REMEDY, .command = PROBLEM_START_COMMAND);
+	else if (lacks_failover(package) && problem_member_count(search) > 1)
+		problem_add_with_node(search, package, found, &error);
 }
 
 /* ---- all ---- */

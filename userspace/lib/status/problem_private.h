@@ -79,8 +79,12 @@ const json_t *problem_findings(const struct problem_search *search, const json_t
 /* A generic resource or monitored subnet that @node lacks to run or @start @package; or NULL. */
 const char *problem_lack(const json_t *package, const json_t *node, bool start);
 /* Is the package up on the node @name, and would no other node take it over? */
-bool problem_needs_node(const struct problem_search *search, const json_t *package,
-			const char *name);
+bool problem_needs_node(const json_t *package, const char *name);
+
+/* For a node on which the last start of a package has failed. */
+#define PROBLEM_START_REMEDY	"Read the log on {node} (tocsin logs {object}), and fix the " \
+				"cause. The node is ready again when a start has succeeded there."
+#define PROBLEM_START_COMMAND	"cmmovepkg -n {node} {object}"
 
 /* Return: true if the judged node is isolated; all its other problems follow from that. */
 bool problem_find_isolation(const struct problem_search *search);

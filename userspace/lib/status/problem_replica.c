@@ -62,8 +62,7 @@ void problem_find_stranded(const struct problem_search *search, const json_t *pa
 	const char *node = base_json_text(package, "node");
 	const char *lack = problem_lack(package, problem_node(search, node), false);
 
-	if (lack && json_object_get(package, "primary_of") &&
-	    problem_needs_node(search, package, node))
+	if (lack && json_object_get(package, "primary_of") && problem_needs_node(package, node))
 		problem_add(search, "primary_stranded", base_json_text(package, "name"), lack,
 			    node);
 }

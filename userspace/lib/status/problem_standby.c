@@ -57,6 +57,22 @@ static void find_errors(const struct problem_search *search, const json_t *packa
 			    "{object} runs on {part}, but could not start there again" : NULL);
 }
 
+/* A disabled node is no standby, and no_failover_node tells of the last one. */
+static void find_failed_start(const struct problem_search *search, const json_t *package,
+			      const json_t *node)
+{
+	const char *name = base_json_text(node, "name");
+
+	if (base_json_is(node, "unready", "start") && base_json_flag(node, "switching") &&
+	    base_json_is(package, "state", "running") && !json_object_get(package, "instances") &&
+	    !(base_json_is(package, "failover", "start") &&
+	      base_json_is(package, "failover_node", name)))
+		problem_add(search, "standby_not_ready", base_json_text(package, "name"), name,
+			    name, "its last start there has failed",
+			    "{part} is not ready for {object}", PROBLEM_START_REMEDY,
+			    PROBLEM_START_COMMAND);
+}
+
 static struct status_drift_node drift_node(const struct problem_search *search, const json_t *node)
 {
 	const char *name = base_json_text(node, "name");
@@ -175,6 +191,7 @@ void problem_find_standbys(const struct problem_search *search)
 		json_array_foreach(json_object_get(package, "nodes"), k, node) {
 			find_calls(search, package, base_json_text(node, "name"));
 			find_waiting_move(search, package, base_json_text(node, "name"));
+			find_failed_start(search, package, node);
 		}
 		/* What an administrator does to a package under manual control is no fault. */
 		if (!model || base_json_is(package, "state", "maintenance"))

@@ -349,7 +349,8 @@ const struct problem_row problem_table[] = {
 	  "{object} would not fail over, because no other node could take it",
 	  "Make another of its nodes available.", "cmviewcl -v -p {object}",
 	  "Its other nodes are down, are disabled for it, lack its storage or a generic resource, "
-	  "or fail its checks; or that holds for a package that it needs on the same node." },
+	  "fail its checks, have failed its last start, or have no room for it; or that holds for "
+	  "a package that it needs." },
 	{ "no_replica_ready", PROBLEM_WARNING, "package", TAKEOVER_NONE, PROBLEM_SLOW,
 	  "No replica could take over from {object}",
 	  "A replica that is catching up needs only time. Otherwise read "
@@ -482,7 +483,8 @@ const struct problem_row problem_table[] = {
 	  "Fix this on {part}; cmsync on another node copies a missing script. Then check again.",
 	  "cmcheckconf",
 	  "The checks of cmcheckconf, which each member runs by itself, have found an error: a "
-	  "missing script, a disk that is not visible, a missing unit, or the like." },
+	  "missing script, a disk that is not visible, a missing unit, or the like. Or the "
+	  "package's last start on that node has failed." },
 	{ "standby_differs", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "{object} would start differently on {part}",
 	  "Run cmsync -p {object} on the node that has the right version.", "",

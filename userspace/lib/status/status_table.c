@@ -276,6 +276,8 @@ static const struct status_object package_node = { "node", FIELDS(
 	      "that depends on a start or halt that is under way."),
 	FIELD("error", STRING | OPTIONAL, "The error of the failure that has disabled switching."),
 	FIELD("current", BOOLEAN, "The package is on this node."),
+	FIELD("unready", STRING | OPTIONAL,
+	      "Why this member is not ready: `check`, `start` or `replica`, as in failover."),
 	FIELD("storage", STRING | OPTIONAL,
 	      "`down`, or `degraded` if the node lacks a disk but could start the package."),
 	FIELD("storage_why", STRING | OPTIONAL, "The storage fault that the node reports."),
@@ -427,6 +429,13 @@ const struct status_object status_package = { "package", FIELDS(
 	      "Which probe its start has waited for since 5 s or more, and how that probe fails."),
 	FIELD("outside", STRING | OPTIONAL,
 	      "Which of its services is active outside the cluster, and where."),
+	FIELD("failover", STRING | OPTIONAL,
+	      "While it starts or runs: `ready` if it would go on whichever node failed; "
+	      "`other_node` if the loss of another node would leave it down. Else why it would not "
+	      "fail over: `no_node`, `dependency`, `exclusion`, `capacity`, a failed `check`, a "
+	      "failed last `start`, or no `replica` that may be promoted."),
+	FIELD("failover_node", STRING | OPTIONAL, "The node that this is about."),
+	FIELD("failover_why", STRING | OPTIONAL, "That obstacle in words."),
 	FIELD("primary_of", STRING | OPTIONAL, "As in the package file."),
 	FIELD("replica_agent", STRING | OPTIONAL, "The OCF agent of its promotable service."),
 	FIELD("caused_by", STRING | OPTIONAL, "The package that caused its last halt."),

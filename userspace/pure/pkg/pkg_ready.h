@@ -27,6 +27,12 @@ bool pkg_ready_agree(struct pkg *pkg, u16 package, u16 owner, u64 valid_ns);
 struct pkg_node_status;
 struct pkg_settings;
 
+/* A node in pkg_record.failed_on.  Nodes whose ids differ by 32 share a bit. */
+static inline u32 pkg_ready_bit(u16 node)
+{
+	return 1U << (node - 1) % 32;
+}
+
 void pkg_ready_started(struct pkg *pkg, u16 package, enum pkg_outcome outcome);
 /* Ends the agreements that are outdated. */
 void pkg_ready_settle(struct pkg *pkg);

@@ -48,6 +48,7 @@ struct table {
 /* In the order of the members. */
 static const struct table tables[] = {
 	TABLE(package, CMCLD_TABLE_PACKAGES),
+	TABLE(failover, CMCLD_TABLE_PACKAGES),
 	TABLE(instance, CMCLD_TABLE_INSTANCES),
 	TABLE(step, CMCLD_TABLE_PACKAGES),
 	TABLE(run_bytes, CMCLD_TABLE_OUTLINE_BYTES),

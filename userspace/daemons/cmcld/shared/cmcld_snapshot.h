@@ -16,6 +16,7 @@
 #include <ip/neighbour.h>
 #include <net/net_qs.h>
 #include <pkg/pkg.h>
+#include <pkg/pkg_failover.h>
 
 #include <member/member.h>
 
@@ -144,6 +145,8 @@ struct cmcld_snapshot {
 	enum member_refusal refusal;	/* of the arbiter, once it has lasted */
 	struct cmcld_snapshot_node node[CONF_NODES_MAX];
 	struct pkg_status package[CONF_PACKAGES_MAX];
+	struct pkg_failover_members failover_members;
+	struct pkg_failover_facts failover[CONF_PACKAGES_MAX];
 	bool observed[CONF_PACKAGES_MAX];	/* in an open tie, by pkg_run_observe() */
 	bool solo;				/* the tie is blocked */
 	bool solo_commands[CONF_PACKAGES_MAX];	/* pkg_solo_commands() */

@@ -35,6 +35,7 @@
 	FIELD(bool, untried)	/* this and the next two: pkg_tried.h */ \
 	FIELD(bool, has_reset) \
 	FIELD(u32, definition) \
-	FIELD(u16, unguarded)	/* pkg_unguarded_node() */
+	FIELD(u16, unguarded)	/* pkg_unguarded_node() */ \
+	FIELD(u32, failed_on)	/* pkg_ready_bit() of each node whose last start has failed */
 
 #endif

@@ -11,6 +11,7 @@ struct pkg_shared {
 	struct pkg_node_status status;
 	u64 epoch;
 	u16 position, due;		/* so many members after that one are still to get it */
+	u32 changes;			/* see pkg_failover_reports() */
 	bool planning;			/* a plan is being made from what the others have shared */
 };
 

@@ -30,6 +30,7 @@
 #include <pkg/migrate/pkg_migrate.h>
 #include <pkg/pkg_cause.h>
 #include <pkg/pkg_detach.h>
+#include <pkg/pkg_ready.h>
 #include <pkg/place/pkg_depend.h>
 
 /* A start of the former coordinator that is still to be committed may rule out another. */
@@ -202,6 +203,7 @@ void pkg_record_step(struct pkg_record *next, const struct pkg_report *report)
 static void start_succeeded(struct pkg_record *next)
 {
 	next->state = PKG_RUNNING;
+	next->failed_on &= ~pkg_ready_bit(next->owner);
 	pkg_record_unhold(next);
 }
 
@@ -215,6 +217,8 @@ static void start_failed(struct pkg *pkg, struct pkg_slot *slot, struct pkg_reco
 
 	next->target = 0;
 	next->stall = PKG_STALL_NONE;
+	if (slot->report.outcome != PKG_UNABLE)
+		next->failed_on |= pkg_ready_bit(node);
 	if (!slot->report.clean) {
 		pkg_recovery_begin(pkg, n, next);
 		return;

@@ -58,6 +58,14 @@ void pkg_lack_fill(const struct pkg *pkg, struct pkg_node_status *status)
 	}
 }
 
+bool pkg_node_takes_all(const struct pkg_node_status *status)
+{
+	static const u8 none[PKG_SLOT_BYTES];
+
+	return status->able && !status->leaving && !memcmp(status->unfit, none, sizeof(none)) &&
+	       !memcmp(status->unready, none, sizeof(none));
+}
+
 /* A later release may know more, and no number makes an unable node able. */
 static enum pkg_lack known(u8 lack)
 {

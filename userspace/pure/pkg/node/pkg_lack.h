@@ -9,5 +9,7 @@
 void pkg_lack_fill(const struct pkg *pkg, struct pkg_node_status *status);
 /* @slot: PKG_NOBODY leaves out the needs of packages. */
 enum pkg_lack pkg_lack_read(const struct pkg_node_status *status, u16 slot);
+/* Is the node able and ready for every package? */
+bool pkg_node_takes_all(const struct pkg_node_status *status);
 
 #endif

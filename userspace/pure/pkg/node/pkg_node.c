@@ -419,8 +419,10 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 
 void pkg_node_status_take(struct pkg *pkg, u16 node, const struct pkg_node_status *status)
 {
-	if (pkg_ready_differs(pkg, &pkg->node[node], status))
+	if (pkg_ready_differs(pkg, &pkg->node[node], status)) {
 		pkg->plan.valid = false;
+		pkg->shared.changes++;
+	}
 	if (memcmp(pkg->node[node].unfit, status->unfit, sizeof(status->unfit)) ||
 	    memcmp(pkg->node[node].unready, status->unready, sizeof(status->unready)))
 		pkg->stirred_ns = pkg->now_ns;

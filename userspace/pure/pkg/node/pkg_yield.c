@@ -5,6 +5,7 @@
  */
 #include <pkg/pkg_yield.h>
 
+#include "pkg_lack.h"
 #include "pkg_node.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
@@ -12,24 +13,17 @@
 #include <pkg/decide/pkg_decide.h>
 #include <pkg/place/pkg_place.h>
 
-static bool takes_all(const struct pkg_node_status *status)
-{
-	static const u8 none[PKG_SLOT_BYTES];
-
-	return status->able && !status->leaving && !memcmp(status->unfit, none, sizeof(none)) &&
-	       !memcmp(status->unready, none, sizeof(none));
-}
-
 void pkg_yield_share(struct pkg *pkg, const struct pkg_node_status *status)
 {
 	struct pkg_shared *shared = &pkg->shared;
 
-	if (!shared->status.incarnation && takes_all(status))
+	if (!shared->status.incarnation && pkg_node_takes_all(status))
 		return;
 	if (shared->epoch != pkg->view.epoch || memcmp(&shared->status, status, sizeof(*status)))
 		shared->due = pkg->view.count;
 	else if (!shared->due)
 		shared->due = 1;	/* repeated in turn, because messages can be lost */
+	shared->changes += !!memcmp(&shared->status, status, sizeof(*status));
 	shared->epoch = pkg->view.epoch;
 	memcpy(&shared->status, status, sizeof(*status));
 }

@@ -28,7 +28,7 @@ static_assert(CORE_VIEW_MEMBERS_MAX <= 64, "a set of members is one word");
  * @unsure: a node of @may has not yet reported whether it is able
  * @unready, @unchecked: as these nodes report, except where it is now; a hung disk is @unready
  * @party_unready: @unready of it, or of a package that has to be on the same node; or the
- *	node cannot write
+ *	node cannot write; or in a failover, the last start there has failed
  * @passed_over: @unchecked while it is halted for a failback or a preference; a new plan during
  *	the halt tries these nodes last
  * @at: it is to run there

@@ -152,6 +152,35 @@ static bool member_read(struct pkg *pkg, u16 position)
 	return true;
 }
 
+/* Has it lost its node, or is it leaving that after a fault? */
+static bool fails_over(const struct pkg_record *record, const struct pkg_goal *goal)
+{
+	const enum pkg_reason why = record->why;
+
+	return !goal->now &&
+	       (record->state == PKG_RUNNING || why == PKG_WHY_NODE_LOST ||
+		why == PKG_WHY_SERVICE || why == PKG_WHY_SUBNET || why == PKG_WHY_RESOURCE ||
+		why == PKG_WHY_DEPENDENCY || why == PKG_WHY_DISKS || why == PKG_WHY_STORAGE);
+}
+
+/*
+ * A failover tries a node on which the last start has failed after the ready ones.  Commands,
+ * retries and failbacks do not, because they are how a start succeeds there again.
+ * Return: false if there is no such node.
+ */
+static bool failures_read(struct pkg *pkg, u16 package)
+{
+	const struct pkg_record *record = pkg_record_on(pkg, &pkg->settings[package], 0);
+	struct pkg_goal *goal = &pkg->plan.goal[package];
+
+	if (!record->failed_on || !fails_over(record, goal))
+		return false;
+	for (u16 i = 0; i < pkg->view.count; i++)
+		if (record->failed_on & pkg_ready_bit(pkg->view.member[i].id))
+			goal->party_unready |= 1ULL << i;
+	return true;
+}
+
 /* Along its same_node dependencies: to the packages that it needs if @down, else from them. */
 static void spread(struct pkg *pkg, u16 package, bool down)
 {
@@ -189,6 +218,8 @@ void pkg_ready_plan(struct pkg *pkg)
 
 	for (u16 i = 0; i < pkg->view.count; i++)
 		any |= member_read(pkg, i);
+	for (u16 i = 0; i < pkg->settings_count; i++)
+		any |= failures_read(pkg, i);
 	for (u16 i = pkg->settings_count; any && i--; )
 		spread(pkg, pkg->by_depth[i], true);
 	for (u16 i = 0; any && i < pkg->settings_count; i++)

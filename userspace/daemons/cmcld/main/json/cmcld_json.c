@@ -3,6 +3,7 @@
 #include "cmcld_json_arbiter.h"
 #include "cmcld_json_outlook.h"
 #include "cmcld_json_placement.h"
+#include "cmcld_json_failover.h"
 #include "cmcld_json_fence.h"
 #include "cmcld_json_lan.h"
 #include "cmcld_json_run.h"
@@ -442,6 +443,7 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 		cmcld_json_outlook(package, snapshot, (u16)i);
 		json_array_append_new(list, cmcld_stall_of_package(snapshot, i, package));
 	}
+	cmcld_json_failover(list, snapshot);
 	return list;
 }
 

@@ -314,6 +314,7 @@ static void drain(struct cmcld *cmcld)
 static void step(struct cmcld *cmcld, const struct pkg_event *event)
 {
 	struct cmcld_packages *packages = cmcld->packages;
+	const u32 reports = pkg_failover_reports(packages->pkg);
 
 	packages->stepping = true;
 	cmcld_runs_before(cmcld, event);
@@ -321,6 +322,8 @@ static void step(struct cmcld *cmcld, const struct pkg_event *event)
 	drain(cmcld);
 	cmcld_runs_after(cmcld);
 	packages->stepping = false;
+	if (reports != pkg_failover_reports(packages->pkg))
+		cmcld_publish_mark(cmcld);
 }
 
 static bool step_looped(struct cmcld *cmcld)

@@ -50,6 +50,7 @@ void cmcld_pkg_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapsh
 			pkg_status_on(pkg, i, package->node[k].id, &snapshot->instance[count++]);
 		unlisted_add(cmcld, i, snapshot);
 	}
+	pkg_failover_take(pkg, &snapshot->failover_members, snapshot->failover);
 	for (u16 i = 0; i < cluster->node_count; i++) {
 		snapshot->node[i].standby = pkg_in_standby(pkg, cluster->node[i].id);
 		for (u8 c = 0; c < cluster->placement.capacities.count; c++)
