@@ -15,6 +15,7 @@ from lab import testbed, waiting
 
 import book
 import downs
+import green
 import judge
 import past
 import said_alerts
@@ -28,6 +29,8 @@ RIGHT, WRONG, UNKNOWN = "right", "wrong", said_past.UNKNOWN
 # The record and the ledger follow an event a little later.  An objection must last so long.
 PATIENCE_S = 4
 ALERT_S = 75
+# The same for "falsely green"; longer than the status excuses a start after a new view.
+GREEN_S = 8
 # A member owes an answer unless a daemon, a network or a disk has had a fault within that time.
 DOUBT_S = 90
 CHANGING = ("restarting", "failing", "relocate_wait", "halt_wait", "fail_wait")
@@ -73,6 +76,7 @@ class Hearing:
         self._listed = []
         self._ended = set()     # the ids of incidents, which every member must list from now on
         self._turn = 0
+        self._calm = self._promise = None   # (time, status) of this rest, and of the last
         self.earlier = bool(self.world.release)     # a machine has had an earlier release
 
     def command(self, node, text):
@@ -187,6 +191,7 @@ class Hearing:
         if status and not self.player.background and self.player.faults.calm() and all(
                 package["state"] != "halt_aborted" for package in status["packages"]):
             self.rests.append(begin)
+            self._calm = begin, status
         verdicts = self._verdicts(known, status, stories, answer)
         return stands, verdicts | self._rolling(known, node, status)
 
@@ -250,10 +255,30 @@ class Hearing:
             self._keep(self._judge(f'the alert "{one["subject"]}" of {one["time"]}',
                                    said_alerts.alert(known, one, alerts, self._listed)))
 
+    def _green_objection(self, status):
+        known = self.known()
+        return green.unserved(known, status) or (
+            self._promise and green.broken_promise(known, status, *self._promise))
+
+    def _green_judge(self):
+        """Judges the status of a rest that has just been seen.  An objection must last."""
+        if not self._calm or self.earlier and not self.world.release:
+            return
+        status, deadline = self._calm[1], time.monotonic() + GREEN_S
+        while text := self._green_objection(status):
+            if time.monotonic() > deadline:
+                raise Finding("falsely green", text)
+            time.sleep(1)
+            answer = self.world.ask(status["self"], "cmviewcl -v -f json")
+            if not answer or _essence(status := json.loads(answer)) != _essence(self._calm[1]):
+                break
+        self._promise = self._calm
+
     def step_why(self):
         if self.world.in_lab or not self.player.faults.allow_rest():
             return
         self._turn += 1
+        self._calm = None
         heard = self._hear()
         deadline, late = time.monotonic() + PATIENCE_S, False
         while heard and not late and (objections := self._objections(heard[1])):
@@ -265,6 +290,7 @@ class Hearing:
             self.player.say("the cluster is not at rest", 8)
             return
         self._halts_judge()
+        self._green_judge()
         self._heard = heard[0]
         self._keep(heard[1])
         if any("alert_command" in version for version in self.player.book.ever[book.CLUSTER]):
