@@ -154,6 +154,20 @@ static void a_joiner_keeps_the_records_that_it_has_copied(void **state)
 	assert_acted(STATE_LOADED, 1);
 }
 
+static void an_excluded_node_does_not_replace_the_copy_of_a_joiner(void **state)
+{
+	begin(4);
+	start(MEMBER_START_JOIN, NULL);
+	hear("12", EPOCH);
+	hear("3", EPOCH - 1);
+	pass(300);
+	send_records(1, 0, 2);
+	receive(RECORDS, 3, .records = { .epoch = EPOCH - 1 });
+	s.state = 2;
+	receive(COMMIT, 1, .commit = commit_of(EPOCH + 1, "124", 1));
+	assert_acted(STATE_LOADED, 1);
+}
+
 static void ask_to_join(u16 node, u64 line, u64 held)
 {
 	receive(JOIN, node, .join = { line, held, 0, heard_by(node) });
@@ -299,6 +313,7 @@ int main(void)
 		cmocka_unit_test(a_member_that_asks_gets_the_newest_record_of_each_key_in_order),
 		cmocka_unit_test(only_the_coordinator_hears_of_an_update_that_the_next_view_drops),
 		cmocka_unit_test(a_joiner_keeps_the_records_that_it_has_copied),
+		cmocka_unit_test(an_excluded_node_does_not_replace_the_copy_of_a_joiner),
 		cmocka_unit_test(the_coordinator_sends_a_joiner_the_records_that_it_lacks),
 		cmocka_unit_test(another_member_serves_a_joiner_only_during_its_own_ballot),
 		cmocka_unit_test(a_ballot_waits_for_the_last_records_of_a_joiner),

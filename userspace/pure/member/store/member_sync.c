@@ -90,15 +90,25 @@ static bool source_ok(struct member *m, const struct member_message *message)
 	       m->proposal.phase == MEMBER_PROPOSAL_FETCH;
 }
 
+/* Does the sender, or any peer that is heard, have a later view than @epoch? */
+static bool line_is_outdated(const struct member *m, u64 epoch, u16 from)
+{
+	for (u16 i = 0; i < m->peer_count; i++)
+		if ((m->peer[i].heard || m->peer[i].id == from) &&
+		    m->peer[i].installed_epoch > epoch)
+			return true;
+	return false;
+}
+
 /*
- * A joiner's copy belongs to one line; another line starts from nothing. A late message of a line
- * that its sender has left must not cost the copy for which the joiner may have been admitted.
+ * A joiner's copy belongs to one line; another line starts from nothing. A late message, or one of
+ * an excluded node, must not cost the copy for which the joiner may have been admitted.
  */
 static bool line_ok(struct member *m, const struct member_records *records, u16 from)
 {
 	if (member_installed(m) || m->store.line == records->epoch)
 		return true;
-	if (records->after || records->epoch < member_peer_find(m, from)->installed_epoch)
+	if (records->after || line_is_outdated(m, records->epoch, from))
 		return false;
 	member_store_reset(m);
 	m->store.line = records->epoch;
