@@ -64,6 +64,18 @@ void sim_disk_crash(struct sim_world *world, u32 node)
 	disk->writing = false;
 }
 
+/* Does the disk of another node know of @epoch? A member may have chosen that view alone. */
+static bool others_know(struct sim_world *world, u32 node, u64 epoch)
+{
+	static struct member_disk disk;
+
+	for (u32 other = 0; other < world->params.nodes; other++)
+		if (other != node && sim_disk_read(world, other, &disk) &&
+		    member_disk_epoch(&disk) >= epoch)
+			return true;
+	return false;
+}
+
 /*
  * One disk in a world at most, and only of a view of three or more: the rules do not
  * cover the loss of the only copy.
@@ -73,7 +85,8 @@ void sim_disk_lose(struct sim_world *world, u32 node)
 	const struct core_view *newest = check_newest(world);
 
 	if (world->disk_lost || !newest || newest->count < 3 ||
-	    !sim_rng_chance(&world->rng_disk, world->params.disk_empty_ppm))
+	    !sim_rng_chance(&world->rng_disk, world->params.disk_empty_ppm) ||
+	    !others_know(world, node, newest->epoch))
 		return;
 	world->disk_lost = true;
 	world->node[node].user.disk.synced.there = false;
