@@ -281,6 +281,23 @@ static void a_rollback_is_undone(void **state)
 	assert_false(two.answer.arbiter_answer.granted);
 }
 
+static void a_detour_to_an_older_copy_costs_no_vote(void **state)
+{
+	static u8 copy[LUN_BYTES], original[LUN_BYTES];
+
+	memcpy(copy, disk, LUN_BYTES);
+	assert_int_equal(prepare(&one, 4), 2);
+	memcpy(original, disk, LUN_BYTES);
+	memcpy(disk, copy, LUN_BYTES);
+	lun_init(&one, CLUSTER, 1);
+	for (int i = 0; i < 10; i++)
+		probe(&one);
+	memcpy(disk, original, LUN_BYTES);
+	probe(&one);
+	assert_int_equal(prepare(&two, 3), 0);
+	assert_false(two.answer.arbiter_answer.granted);
+}
+
 static void an_isolated_node_leaves_a_reused_id_alone(void **state)
 {
 	static struct lun heir;
@@ -316,6 +333,7 @@ int main(void)
 				       prove),
 		cmocka_unit_test_setup(after_a_reboot_only_the_proven_lun_votes, prove),
 		cmocka_unit_test_setup(a_rollback_is_undone, prove),
+		cmocka_unit_test_setup(a_detour_to_an_older_copy_costs_no_vote, prove),
 		cmocka_unit_test_setup(an_isolated_node_leaves_a_reused_id_alone, prove),
 	};
 

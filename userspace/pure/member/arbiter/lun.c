@@ -151,6 +151,19 @@ static bool is_unsure(struct lun *lun)
 	return lun->unsure;
 }
 
+/* Merges the last write into @own. It lowers no vote, because it may stem from an older copy. */
+static void own_restore(struct lun_record *own, const struct lun_record *written)
+{
+	own->sequence = written->sequence;
+	if (member_ballot_compare(&own->promised, &written->promised) < 0)
+		own->promised = written->promised;
+	/* One ballot accepts several states in a row. */
+	if (member_ballot_compare(&own->accepted, &written->accepted) <= 0) {
+		own->accepted = written->accepted;
+		own->state = written->state;
+	}
+}
+
 /* After the rollback of a snapshot, the next probe puts this node's votes back. */
 static void proof_check(struct lun *lun)
 {
@@ -162,7 +175,7 @@ static void proof_check(struct lun *lun)
 	lost = survey->own.sequence < lun->written.sequence;
 	lun_proof_check(&lun->proof, survey, lost);
 	if (lost)
-		survey->own = lun->written;
+		own_restore(&survey->own, &lun->written);
 }
 
 enum lun_step lun_begin(struct lun *lun, const struct member_message *request)
