@@ -38,6 +38,13 @@ groups:
             != min by (job, package) (tocsin_package_scripts_checksum))
         labels: {problem: standby_differs, severity: warning}
 
+      - record: tocsin_problem
+        expr: |
+          group by (job, part) (label_replace(
+            max by (job, file) (tocsin_synced_checksum)
+            != min by (job, file) (tocsin_synced_checksum), "part", "$1", "file", "(.*)"))
+        labels: {problem: node_differs, severity: warning}
+
       # ---- the problems of nodes whose release does not list them yet ----
 
       - record: tocsin_problem

@@ -214,6 +214,18 @@ static void scripts(struct expose *out, const struct omd_view *view, const json_
 	}
 }
 
+/* The same for the paths that cmsync has copied. */
+static void synced(struct expose *out, const struct omd_view *view)
+{
+	const json_t *report = reports_get(view->reports, view->self, "cmclconfd");
+	const char *path;
+	json_t *tree;
+
+	json_object_foreach(json_object_get(report, "synced"), path, tree)
+		expose_sample(out, (const struct expose_label[]){ { "file", path }, { } },
+			      (u32)strtoull(base_json_text(tree, "digest"), NULL, 16));
+}
+
 /* A number is divided by @unit.  The state, which may be any word, becomes a label. */
 static void replicas(struct expose *out, const json_t *packages, const char *field, double unit)
 {
@@ -256,6 +268,9 @@ void omd_metrics_packages(struct expose *out, const struct omd_view *view)
 	expose_family(out, EXPOSE_GAUGE, "tocsin_package_scripts_checksum", NULL,
 		      "Checksum of the package's scripts on this node.");
 	scripts(out, view, packages);
+	expose_family(out, EXPOSE_GAUGE, "tocsin_synced_checksum", NULL,
+		      "Checksum on this node of each path that cmsync has copied.");
+	synced(out, view);
 	expose_family(out, EXPOSE_STATES, "tocsin_replica_role", NULL, "Role of each replica.");
 	replicas(out, packages, "role", 1);
 	expose_family(out, EXPOSE_GAUGE, "tocsin_replica_score", NULL,
