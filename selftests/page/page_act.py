@@ -141,6 +141,7 @@ def enable_node(stage):
     stage.cluster.effects = ENABLE[:1]
     for one in stage.cluster.packages[0]["nodes"][1:]:
         one["switching"] = False
+    stage.cluster.packages[0]["failover"] = "no_node"
     stage.open()
     page.until_text("#problems", "cmmodpkg -e -n n2 web", "Enable web on n2")
     page.run(f"{_row('web')}.click()")

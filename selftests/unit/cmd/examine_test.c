@@ -23,7 +23,7 @@ static const char healthy[] =
 	"{'version':'1','cmcld':true,'udp_bound':true,'tcp_bound':true,"
 	"'settings':{'kexec_crash_loaded':1,'panic':5,'sched_rt_runtime_us':950000},"
 	"'links':{'eth0':{'mtu':1500,'networkd':'/n.network','keep':'static'}},'lvm':{},"
-	"'scripts':{'/db.sh':'aa'},"
+	"'files':{'packages':{'db':{'scripts':{'/db.sh':'aa'}}}},"
 	"'status':{'armed':true,'late_max_ns':1000000,'heartbeat':{}}}";
 
 static struct conf conf;
@@ -339,7 +339,7 @@ static void each_fault_is_one_finding(void **state)
 		{ "{'links':{'eth0':{'mtu':9000}}}", "MTU 9000, and n1 has 1500" },
 		{ "{'links':{'eth0':{'keep':'no'}}}", "KeepConfiguration=static" },
 		{ "{'links':{'eth0':{'lease':'10.1.0.2'}}}", "Address=10.1.0.2/24" },
-		{ "{'scripts':{'/db.sh':'bb'}}", "/db.sh differs" },
+		{ "{'files':{'packages':{'db':{'scripts':{'/db.sh':'bb'}}}}}", "/db.sh differs" },
 		{ "{'version':'2'}", "finish the upgrade" },
 		{ "{'ahead_s':-40}", "-40 s" },
 		{ "{'lvm':{'volume_list':'[]'}}", "volume_list" },
