@@ -15,6 +15,7 @@
 #include "cmcld_kernel.h"
 #include "cmcld_member.h"
 #include "cmcld_nodes.h"
+#include "cmcld_outage.h"
 #include "cmcld_pet.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
@@ -90,6 +91,7 @@ static int setup(void **state)
 	cmcld.loop = cmcld_loop_create();
 	err = err ? err : cmcld_pet_create(&cmcld);
 	err = err ? err : cmcld_member_create(&cmcld, NULL);
+	err = err ? err : cmcld_outage_create(&cmcld);
 	err = err ? err : cmcld_nodes_create(&cmcld);
 	err = err ? err : cmcld_pkg_create(&cmcld);
 	err = err ? err : cmcld_admin_create(&cmcld);
@@ -102,6 +104,7 @@ static int teardown(void **state)
 	cmcld_admin_destroy(&cmcld);
 	cmcld_pkg_destroy(&cmcld);
 	cmcld_nodes_destroy(&cmcld);
+	cmcld_outage_destroy(&cmcld);
 	cmcld_member_destroy(&cmcld);
 	cmcld_pet_destroy(&cmcld);
 	cmcld_loop_destroy(cmcld.loop);
