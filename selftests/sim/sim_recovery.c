@@ -2,6 +2,8 @@
 #include <stdio.h>
 #include <sys/wait.h>
 
+#include <pkg/base/pkg_private.h>
+
 #include "sim_world.h"
 
 #define STREAM		113
@@ -151,6 +153,16 @@ static bool disturb(struct sim_world *world, u32 node, u16 package, const struct
 	return true;
 }
 
+/* After repeated refusals a package that is down lets a pause pass before it moves others. */
+static bool awaits_room(const struct pkg *pkg, u16 package)
+{
+	u16 n = pkg->settings[package].slot;
+	const struct pkg_slot *slot = &pkg->slot[n == PKG_NOBODY ? 0 : n];
+
+	return n != PKG_NOBODY && slot->refusals >= 2 && !slot->record.owner &&
+	       pkg->now_ns <= slot->avoid_until_ns + pkg_retry_pause_after(slot->refusals - 2);
+}
+
 bool sim_recovery_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 			struct pkg_event *event)
 {
@@ -169,6 +181,7 @@ bool sim_recovery_event(struct sim_world *world, u32 node, const struct pkg *pkg
 	for (u16 p = 0; p < world->params.packages; p++) {
 		pkg_status_get(pkg, p, &status);
 		state->restless |= status.disabled[0] || !status.auto_run || status.recovery ||
+				   awaits_room(pkg, p) ||
 				   (status.state != PKG_RUNNING && !world->params.placement);
 		if (status.recovery == PKG_RECOVERY_EVACUATE && !state->run[p].evacuates_ns)
 			state->run[p].evacuates_ns = world->now_ns;
