@@ -31,6 +31,15 @@ static struct cmcld_config config;
 static struct cmcld cmcld;
 static char text[64 * 1024];
 
+/* Stand-ins: a snapshot needs all parts of the daemon. */
+void cmcld_publish_mark(struct cmcld *daemon)
+{
+}
+
+void cmcld_publish_now(struct cmcld *daemon)
+{
+}
+
 static void on_end(void *arg, u64 now_ns)
 {
 	cmcld_loop_stop(cmcld.loop);
@@ -94,13 +103,11 @@ static int setup(void **state)
 	err = err ? err : cmcld_outage_create(&cmcld);
 	err = err ? err : cmcld_nodes_create(&cmcld);
 	err = err ? err : cmcld_pkg_create(&cmcld);
-	err = err ? err : cmcld_admin_create(&cmcld);
-	return err ? err : cmcld_publish_create(&cmcld);
+	return err ? err : cmcld_admin_create(&cmcld);
 }
 
 static int teardown(void **state)
 {
-	cmcld_publish_destroy(&cmcld);
 	cmcld_admin_destroy(&cmcld);
 	cmcld_pkg_destroy(&cmcld);
 	cmcld_nodes_destroy(&cmcld);
