@@ -10,9 +10,11 @@ static struct core_member gone_of(const struct member_excluded *excluded)
 	return (struct core_member){ .id = excluded->id, .incarnation = excluded->incarnation };
 }
 
-static bool has_restarted(const struct member_peer *peer, u64 incarnation)
+/* Is a later incarnation heard, or a member? A COMMIT may bring back a mark that was over. */
+static bool has_restarted(const struct member *m, const struct member_peer *peer, u64 incarnation)
 {
-	return peer->heard && peer->incarnation != incarnation && !peer->installed_epoch;
+	return core_view_find(&m->installed, peer->id) >= 0 ||
+	       (peer->heard && peer->incarnation != incarnation && !peer->installed_epoch);
 }
 
 bool member_fence_wanted(const struct member *m, const struct core_member *gone)
@@ -54,7 +56,7 @@ static void coordinator_act(struct member *m, struct member_excluded *excluded)
 
 	if (peer && peer->power.asked)
 		return;
-	if (!member_fence_wanted(m, &gone) || has_restarted(peer, gone.incarnation))
+	if (!member_fence_wanted(m, &gone) || has_restarted(m, peer, gone.incarnation))
 		excluded->fenced_ns = m->now_ns;
 	else if (member_may_update(m) &&
 		 (peer->power.failed != gone.incarnation || m->now_ns >= peer->power.retry_ns))
