@@ -122,7 +122,7 @@ void check_placement_script(struct sim_world *world, u32 node, u32 package, bool
 	const char *broken = start ? start_breaks(world, node, package) :
 			     halt_breaks(world, node, package, reach);
 
-	if (broken)
+	if (broken && reach)
 		check_fail(world, broken, "package %u %s on n%u", package,
 			   start ? "starts" : "halts", node + 1);
 	world->mix.busy[node][package] = true;

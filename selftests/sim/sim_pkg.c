@@ -94,15 +94,15 @@ static void script_ends(struct sim_world *world, struct sim_event *event)
 }
 
 /*
- * The nodes whose successors a halt concerns, a bit each. In a tie it cannot wait for the partner,
- * and after a takeover their successors use another run.
+ * The nodes whose packages a start or halt concerns, a bit each. In a tie it cannot wait for the
+ * partner. Behind the gates of a node that was taken over it has no effect at all.
  */
 static u32 nodes_in_reach(const struct sim_world *world, u32 node, u16 package)
 {
 	struct pkg_status status;
 
 	if (sim_gates_block(world, node) && !check_may_resume(world, node))
-		return 1U << node;
+		return 0;
 	pkg_status_on(pkg_of(node), package, (u16)(node + 1), &status);
 	return core_view_by_power(&acts_on[node]) && status.state == PKG_RUNNING ? 1U << node : ~0U;
 }
