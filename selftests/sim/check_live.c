@@ -5,6 +5,8 @@
  */
 #include <stdio.h>
 
+#include <member/member_state.h>
+
 #include "sim_world.h"
 
 #define LIVE	"convergence once faults stop"
@@ -229,6 +231,10 @@ static void stage_converge(struct sim_world *world, const char *why)
 			why = "a node that was asked to leave has not left";
 		else if (sim_pkg_is_moving(world, node))
 			why = "a move that was asked for has not ended";
+	/* A report of a loss that arrives late starts a ballot, after a wait by rank (rule 6). */
+	for (u32 node = 0; !why && node < world->params.nodes; node++)
+		if (world->node[node].user.member->links_lost)
+			why = "a member still has a report of a loss";
 	if (why) {
 		if (sim_override_operate(world))
 			why = "the operator halts the cluster";
