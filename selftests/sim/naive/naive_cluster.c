@@ -366,6 +366,8 @@ struct places cluster_plan(const enum policy *policy, struct places runs)
 		struct pkg_record *r = &own->slot[own->settings[p].slot].record;
 
 		own->settings[p].failover = (enum conf_failover_policy)policy[p];
+		/* The naive rules know only the verdicts that are drawn, and no earlier starts. */
+		r->failed_on = 0;
 		if (r->state == PKG_RUNNING && !runs.at[p]) {
 			r->state = PKG_HALTED;
 			r->owner = 0;
