@@ -126,8 +126,9 @@ static void fake_node_call(struct ipc_request *request, json_t *args, void *arg)
 
 static void fake_standby(struct ipc_request *request, json_t *args, void *arg)
 {
-	ipc_reply_result(request, json_pack("{s:{s:{s:{s:s}}}}", "packages", "p1", "scripts",
-					    "/opt/p1.sh", "0123456789abcdef"));
+	ipc_reply_result(request, json_pack("{s:{s:{s:{s:s}}}, s:{s:{s:s}}}", "packages", "p1",
+					    "scripts", "/opt/p1.sh", "0123456789abcdef",
+					    "synced", "/etc/nginx", "digest", "fedcba9800000102"));
 }
 
 static void fake_lvm(struct ipc_request *request, json_t *args, void *arg)

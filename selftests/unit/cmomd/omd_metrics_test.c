@@ -33,6 +33,7 @@ static void values(void **state)
 	assert_has(http, "_bucket{le=\"6.4e-05\"} 700\n");
 	assert_has(http, "_bucket{le=\"+Inf\"} 703\n");
 	assert_has(http, "\ntocsin_volume_group_missing_disks{volume_group=\"data\"} 0\n");
+	assert_has(http, "\ntocsin_synced_checksum{file=\"/etc/nginx\"} 258\n");
 	http_end(&http);
 }
 
