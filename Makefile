@@ -19,7 +19,7 @@ LAB_HEADERS = $(or $(shell tools/lab/kernel),$(error the lab has no kernel))/hea
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
 .PHONY: check-quick check-rest bench bench-quick bench-database bench-stage htmldocs lab-module install-module rpm
-.PHONY: install-lab-libraries
+.PHONY: bench-commands install-lab-libraries
 .PHONY: bench-migration bench-nfs bench-rest bench-scale check-changed check-style coverage soak try
 all: userspace module
 
@@ -139,6 +139,10 @@ bench-nfs: bench-stage		## the wait of NFS clients after a power-off, beside Pac
 bench-scale:			## one change and a takeover with 3 to 1000 packages
 	tools/setup lab
 	selftests/cluster/scale
+
+bench-commands:			## each verb and HTTP route, with 3 to 1000 packages and other kinds
+	tools/setup rest
+	selftests/cluster/bench-commands
 
 bench-migration:		## cmmovepkg of a guest and of nginx, beside virsh and systemctl
 	tools/setup lab

@@ -58,17 +58,25 @@ def memory_bytes(nodes):
     return [min(column) for column in zip(*samples)]
 
 
+def stand_ins(node):
+    return _processes(node)[0]
+
+
+def cpu_s(node, its_stand_ins):
+    """The CPU time of all processes that the node has had, and that of its stand-in."""
+    cpu = dict(map(str.split, pathlib.Path(node.cgroup, "cpu.stat").read_text().splitlines()))
+    stand_in_ns = sum(int((process / "schedstat").read_text().split()[0])
+                      for process in its_stand_ins)
+    return int(cpu["usage_usec"]) / 1e6, stand_in_ns / 1e9
+
+
 def counters(node):
     """Flushes the node's disk first, so that buffered writes count, too."""
     subprocess.run(["sync", "-f", node.root_disk.path], check=True)
     device = os.stat(node.root_disk.path).st_dev
     disk = pathlib.Path(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}/stat")
     writes, _, sectors = map(int, disk.read_text().split()[4:7])
-    cpu = dict(map(str.split, pathlib.Path(node.cgroup, "cpu.stat").read_text().splitlines()))
-    stand_in_ns = sum(int((process / "schedstat").read_text().split()[0])
-                      for process in _processes(node)[0])
-    return Counters(time.monotonic(), int(cpu["usage_usec"]) / 1e6, stand_in_ns / 1e9, writes,
-                    sectors * SECTOR_BYTES)
+    return Counters(time.monotonic(), *cpu_s(node, stand_ins(node)), writes, sectors * SECTOR_BYTES)
 
 
 def per_minute(before, after):

@@ -60,13 +60,14 @@ def empty_shared():
 
 
 class World:
-    """slow: the factor of all times, for machines that are emulated."""
+    """slow: the factor of all times, for machines that are emulated.
+    machines: how many nodes it may have; a play needs NODES_MAX and the clone."""
 
-    def __init__(self, results, in_lab, release):
+    def __init__(self, results, in_lab, release, machines=NODES_MAX + 1):
         self.in_lab, self.release = in_lab, release
         self.programs = release     # the stage of new machines
         self.slow = 4 if in_lab else 1
-        self.lab = testbed.Lab(results, nodes=NODES_MAX + 1,
+        self.lab = testbed.Lab(results, nodes=machines,
                                disks=dict.fromkeys((*staging.GROUPS, LUN), 32) if in_lab else None,
                                config=testbed.Config(cpus=1, kdump=False),
                                machine=Node if in_lab else container.Container)
@@ -154,13 +155,13 @@ class World:
         for group in staging.GROUPS if self.in_lab else ():
             with open(self.lab.disk_path(group), "r+b") as disk:
                 disk.write(bytes(2 << 20))
-        for machine in [*self.nodes, self[CLONE], self[testbed.QS]]:
+        for machine in dict.fromkeys([*self.nodes, self[CLONE], self[testbed.QS]]):
             for log in ("console", "journal"):
                 path = os.path.join(results, f"{machine}.{log}")
                 setattr(machine, log, console.Log(path, self.lab.epoch_ms))
             machine.stage = stages.get(machine.name) or self.stage(release or self.programs)
             machine.wipe()
-            if machine.name != CLONE:
+            if machine.name != CLONE or machine in self.nodes:
                 machine.power_on()
         for machine in [*self.nodes, self[testbed.QS]]:
             machine.wait_ready()

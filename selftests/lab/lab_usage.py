@@ -19,7 +19,7 @@ PROGRAMS = ("selftests/*/run", "selftests/kernel/measure*", "tools/check", "tool
             "tools/lab/archive", "tools/lab/suite", "tools/debian/sysroot",
             "tools/rpm/build", "tools/rpm/files", "tools/package/embed", "tools/package/version",
             "tools/coverage", "tools/demo/try", "tools/demo/install-packages",
-            "selftests/cluster/rest")
+            "selftests/cluster/rest", "selftests/cluster/bench-commands")
 # Far more than the answer takes, far less than what would be started. Unlike the elapsed
 # time, the CPU time does not depend on the load of the host.
 CPU_LIMIT_S = 30
