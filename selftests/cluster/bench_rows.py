@@ -13,6 +13,7 @@ DELETE, ADD = "cmdeleteconf -f -p $package", "cmapplyconf -f -P package.conf"
 STOP, START = "tocsin stop $package", "tocsin start $package $here"
 SAVE = "cmgetconf -p $package >package.conf"
 BACK = "tocsin move $package $here"
+RETURN = "cmrunnode --bring-back $here"
 
 
 @dataclasses.dataclass
@@ -48,8 +49,8 @@ VERBS = (
     _change("cmdeleteconf -p", DELETE, before=f"{SAVE} && {STOP}", after=f"{ADD} && {START}"),
     _change("drill PKG", "tocsin drill -f --settle 1 --accept /mnt/shared $package", once=True,
             after=f"cmviewcl -p $package | grep $here || {BACK}"),
-    _change("standby NODE", "tocsin standby $here", after="cmrunnode --bring-back $here", once=True),
-    _change("stop -f NODE", "tocsin stop -f $here", after="cmrunnode --bring-back $here", once=True),
+    _change("standby NODE", "tocsin standby $here", after=RETURN, once=True),
+    _change("stop -f NODE", "tocsin stop -f $here", after=RETURN, once=True),
 )
 # Gives a package file a priority that it has not had.
 REPRIORITIZE = b"""echo >>edits
