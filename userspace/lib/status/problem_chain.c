@@ -1,7 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "problem_chain.h"
 
-static const json_t *missing_need(const json_t *packages, const json_t *package)
+static bool is_missing(const json_t *package)
+{
+	return base_json_is(package, "status", "down") ||
+	       base_json_is(package, "status", "start_wait");
+}
+
+static bool would_be_missing(const json_t *package)
+{
+	return json_object_get(package, "failover") && !base_json_is(package, "failover", "ready");
+}
+
+static const json_t *need_find(const json_t *packages, const json_t *package,
+			       bool (*fails)(const json_t *package))
 {
 	const json_t *need;
 	size_t at;
@@ -9,27 +21,36 @@ static const json_t *missing_need(const json_t *packages, const json_t *package)
 	json_array_foreach(json_object_get(package, "dependencies"), at, need) {
 		const json_t *other = base_json_named(packages, base_json_text(need, "package"));
 
-		if (base_json_is(need, "condition", "UP") &&
-		    (base_json_is(other, "status", "down") ||
-		     base_json_is(other, "status", "start_wait")))
+		if (base_json_is(need, "condition", "UP") && fails(other))
 			return other;
 	}
 	return NULL;
 }
 
 /* A configuration has no cycles, but the status may come from a file. */
-const json_t *problem_first_missing(const struct problem_search *search, const json_t *package)
+static const json_t *chain_follow(const struct problem_search *search, const json_t *package,
+				  bool (*fails)(const json_t *package))
 {
 	const json_t *packages = json_object_get(search->status, "packages"), *found = NULL;
 
 	for (size_t depth = 0; depth < json_array_size(packages); depth++) {
-		const json_t *next = missing_need(packages, found ?: package);
+		const json_t *next = need_find(packages, found ?: package, fails);
 
 		if (!next)
 			return found;
 		found = next;
 	}
 	return NULL;
+}
+
+const json_t *problem_first_missing(const struct problem_search *search, const json_t *package)
+{
+	return chain_follow(search, package, is_missing);
+}
+
+const json_t *problem_first_unprotected(const struct problem_search *search, const json_t *package)
+{
+	return chain_follow(search, package, would_be_missing);
 }
 
 static double weight_of(const json_t *package, const json_t *capacity)

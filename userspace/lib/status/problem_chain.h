@@ -8,6 +8,9 @@
 /* Follows the needs of @package through those that do not run. Return: the last one, or NULL. */
 const json_t *problem_first_missing(const struct problem_search *search, const json_t *package);
 
+/* The same through those that would not fail over. */
+const json_t *problem_first_unprotected(const struct problem_search *search, const json_t *package);
+
 /* Finds a package whose failed halt keeps a capacity that @package lacks. Return: it, or NULL. */
 const json_t *problem_capacity_holder(const struct problem_search *search, const json_t *package);
 

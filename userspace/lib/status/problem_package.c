@@ -281,9 +281,16 @@ static void find_maintenance(const struct problem_search *search, const json_t *
 			    .why = base_json_text(package, "why"), .command = END_MAINTENANCE,
 			    .remedy = "Nothing starts it in maintenance mode. End the mode, or "
 				      "keep it down on purpose with cmhaltpkg {object}.");
-	problem_add(search, "package_maintenance", name_of(package),
-		    .remedy = down ? "When the work is done, end the mode and enable it." : NULL,
-		    .command = down ? END_MAINTENANCE : NULL);
+	if (!down && json_object_get(package, "omitted"))
+		problem_add(search, "package_maintenance", name_of(package),
+			    .why = "only a part of it was started",
+			    .remedy = "When the work is done, halt it, end the mode and enable it.",
+			    .command = "cmhaltpkg {object}; " END_MAINTENANCE);
+	else
+		problem_add(search, "package_maintenance", name_of(package),
+			    .remedy = down ? "When the work is done, end the mode and enable it." :
+					     NULL,
+			    .command = down ? END_MAINTENANCE : NULL);
 }
 
 static void find_instances(const struct problem_search *search, const json_t *package)
@@ -431,6 +438,22 @@ bool problem_needs_node(const json_t *package, const char *name)
 	return !base_json_is(package, "state", "running") || lacks_failover(package);
 }
 
+/* Return: true if a package that it needs would not fail over either, and that was added. */
+static bool find_unprotected_need(const struct problem_search *search, const json_t *package)
+{
+	const json_t *first = problem_first_unprotected(search, package);
+	char why[TEXT_MAX], remedy[TEXT_MAX], command[TEXT_MAX];
+
+	if (!first || !base_json_is(package, "failover", "dependency"))
+		return false;
+	base_str_print(why, sizeof(why), "it needs %s, which would stay down", name_of(first));
+	base_str_print(remedy, sizeof(remedy), "Let %s fail over first.", name_of(first));
+	base_str_print(command, sizeof(command), "cmviewcl -v -p %s", name_of(first));
+	problem_add(search, "no_failover_node", name_of(package), .why = why, .remedy = remedy,
+		    .command = command);
+	return true;
+}
+
 /* A package with one node has no failover to lose; with one member the cluster has lost it. */
 static void find_failover(const struct problem_search *search, const json_t *package)
 {
@@ -451,7 +474,8 @@ static void find_failover(const struct problem_search *search, const json_t *pac
 	else if (base_json_is(package, "failover", "start"))
 		problem_add(search, found.id, found.object, NULL, found.node, found.why,
 			    .remedy = PROBLEM_START_REMEDY, .command = PROBLEM_START_COMMAND);
-	else if (lacks_failover(package) && problem_member_count(search) > 1)
+	else if (lacks_failover(package) && problem_member_count(search) > 1 &&
+		 !find_unprotected_need(search, package))
 		problem_add_with_node(search, package, found, &error);
 }
 

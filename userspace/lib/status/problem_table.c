@@ -201,9 +201,9 @@ const struct problem_row problem_table[] = {
 	  "it has. The configuration cannot be changed." },
 	{ "node_differs", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
 	  "{object} differs in what cmsync has copied",
-	  "Run cmsync with that path on the node that has the right version.", "",
-	  "A path that was once given to cmsync is no longer the same on the members. If that is "
-	  "intended, end its comparison with cmsync --forget." },
+	  "Run cmsync with that path on the node that has the right version; or cmsync --forget, "
+	  "if each node may have its own.", "",
+	  "A path that was once given to cmsync is no longer the same on the members." },
 	{ "timer_not_armed", PROBLEM_CRITICAL, "node", TAKEOVER_DOUBTFUL, 0,
 	  "The safety timer of {object} is not armed", "Read why on {object}.",
 	  "journalctl -t cmcld",

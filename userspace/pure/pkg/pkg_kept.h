@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The records that outlive a cluster: those of packages that are detached, in maintenance mode,
- * or halted or disabled by an administrator; the node of each primary; and the nodes in standby
- * (maintenance.rst). Every member saves them with a stamp.  The coordinator of a
- * new cluster asks all members for theirs before it gives any package its first record.
+ * or halted or disabled by an administrator; the node of each primary; the nodes on which a start
+ * has failed; and the nodes in standby (maintenance.rst). Every member saves them with a stamp.
+ * The coordinator of a new cluster asks all members for theirs before it gives any package its
+ * first record.
  */
 #ifndef TOCSIN_PKG_KEPT_H
 #define TOCSIN_PKG_KEPT_H
@@ -74,6 +75,8 @@ struct pkg_record;
 void pkg_kept_definitions_recall(struct pkg *pkg, const struct pkg_kept *kept);
 bool pkg_kept_manual(const struct pkg_record *record);
 bool pkg_kept_wanted(const struct pkg_record *record);
+/* The failed starts that are kept. They are no order, so the digest leaves them out. */
+u32 pkg_kept_failures(const struct pkg_record *record);
 /* The node on which a primary package runs or ran last; 0: none, or it is no primary. */
 u16 pkg_kept_primary(const struct pkg *pkg, u16 package, const struct pkg_record *record);
 bool pkg_kept_differs(const struct pkg *pkg, u16 package, const struct pkg_record *a,

@@ -27,6 +27,11 @@ bool pkg_kept_wanted(const struct pkg_record *record)
 	return pkg_kept_manual(record) || record->held || record->barred || record->left;
 }
 
+u32 pkg_kept_failures(const struct pkg_record *record)
+{
+	return record->instance ? 0 : record->failed_on;
+}
+
 u16 pkg_kept_primary(const struct pkg *pkg, u16 package, const struct pkg_record *record)
 {
 	if (package == PKG_NOBODY || !pkg->settings[package].replicas || record->instance)
@@ -39,13 +44,15 @@ bool pkg_kept_differs(const struct pkg *pkg, u16 package, const struct pkg_recor
 {
 	return pkg_kept_manual(a) || pkg_kept_manual(b) || a->held != b->held ||
 	       a->barred != b->barred || a->left != b->left ||
+	       pkg_kept_failures(a) != pkg_kept_failures(b) ||
 	       pkg_kept_primary(pkg, package, a) != pkg_kept_primary(pkg, package, b);
 }
 
 bool pkg_kept_read(const struct pkg_saved *saved, struct pkg_record *record)
 {
 	return pkg_record_decode(record, saved->byte, sizeof(saved->byte)) &&
-	       (pkg_kept_wanted(record) || (record->home && !record->instance));
+	       (pkg_kept_wanted(record) || pkg_kept_failures(record) ||
+		(record->home && !record->instance));
 }
 
 bool pkg_kept_load(struct pkg_kept *kept, u64 cluster, const void *data, size_t size)
@@ -62,13 +69,14 @@ bool pkg_kept_load(struct pkg_kept *kept, u64 cluster, const void *data, size_t 
 	return true;
 }
 
-/* No run outlives its cluster unless it is detached: only switches and primaries are kept. */
+/* No run outlives its cluster unless it is detached: only facts about it are kept. */
 static void save_halted(const struct pkg_record *record, u16 primary, struct pkg_saved *saved)
 {
 	struct pkg_record halted = {
 		.state = PKG_HALTED, .why = PKG_WHY_ADMIN, .version = 1,
 		.maintenance = record->maintenance, .held = record->held, .left = record->left,
 		.instance = record->instance, .home = record->instance ? record->home : primary,
+		.failed_on = pkg_kept_failures(record),
 	};
 
 	memcpy(halted.name, record->name, sizeof(halted.name));
@@ -174,7 +182,8 @@ size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept)
 
 		if (index != PKG_NOBODY)
 			switch_follow(&pkg->settings[index].local.solo, &record);
-		if (!pkg->slot[n].known || (!pkg_kept_wanted(&record) && !primary))
+		if (!pkg->slot[n].known ||
+		    (!pkg_kept_wanted(&record) && !pkg_kept_failures(&record) && !primary))
 			continue;
 		kept->count++;
 		memset(saved, 0, sizeof(*saved));

@@ -138,7 +138,8 @@ bool pkg_recall_revive(const struct pkg *pkg, struct pkg_record *record)
 		return false;
 	if (pkg_kept_manual(record))
 		return true;
-	if (record->owner || (!pkg_kept_wanted(record) && !settings->replicas))
+	if (record->owner ||
+	    (!pkg_kept_wanted(record) && !pkg_kept_failures(record) && !settings->replicas))
 		return false;
 	record->why = record->held & PKG_HELD_HALTED ? PKG_WHY_ADMIN : PKG_WHY_CLUSTER_START;
 	record->auto_run = !record->held && (record->instance || settings->auto_run);

@@ -2,6 +2,7 @@
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
+#include <pkg/pkg_ready.h>
 
 /* As of waitpid(): SIGKILL, and the exit code with which a shell passes that on. */
 #define STATUS_KILLED		9
@@ -85,12 +86,17 @@ static bool gave_up_early(const struct pkg_settings *settings, enum pkg_reason w
 
 void pkg_tried_advance(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
+	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
 	const struct pkg_record *before = &pkg->slot[n].record;
+	bool early;
 
-	if (before->state == PKG_RUNNING && next->state != PKG_RUNNING && !before->omit &&
-	    before->definition == next->definition &&
-	    !gave_up_early(pkg_slot_settings(pkg, n), next->why, &next->fact, next->commanded))
+	if (before->state != PKG_RUNNING || next->state == PKG_RUNNING || before->omit)
+		return;
+	early = gave_up_early(settings, next->why, &next->fact, next->commanded);
+	if (!early && before->definition == next->definition)
 		next->untried = next->has_reset = false;
+	if (early && next->fact.service && next->restarts[next->fact.service - 1])
+		next->failed_on |= pkg_ready_bit(before->owner);
 }
 
 bool pkg_tried_fails(struct pkg *pkg, u16 n)

@@ -18,7 +18,10 @@ void pkg_tried_seen(struct pkg *pkg, u16 slot);
 bool pkg_tried_define(const struct pkg_settings *settings, struct pkg_record *next, u32 digest);
 /* Notes that a package which is up has now run for long enough.  Return: @next was changed. */
 bool pkg_tried_decide(struct pkg *pkg, u16 slot, struct pkg_record *next);
-/* For each proposal: a run that ends earlier counts too, unless a service has given up early. */
+/*
+ * For each proposal: a run that ends earlier counts too, unless a service has given up early.
+ * If it has done so even after a restart, the start on that node has failed.
+ */
 void pkg_tried_advance(struct pkg *pkg, u16 slot, struct pkg_record *next);
 /* Would the definition still be untried after the failure that the owner of @slot has reported? */
 bool pkg_tried_fails(struct pkg *pkg, u16 slot);
