@@ -14,7 +14,9 @@ FORMS = {
         "cmmovepkg [-v|-t|-f] [-n NODE] PACKAGE [PACKAGE]",
         "cmdrill [-f|-t] [--json] [--reset] --settle 1 [--accept /srv] [--client true] PACKAGE",
         "cmdrill -f --settle 1 {--write true --read 'echo $1'|--write true|"
-        "--write 'echo $1 >>/run/values' --read 'cat /run/values'} PACKAGE",
+        # The second file exists only with a network, which a read command must need.
+        "--write 'echo $1 >>/run/values' --read 'cat /run/values /proc/sys/net/ipv4/conf/eth0/tag'}"
+        " PACKAGE",
         "cmdrill {--restore|-t --port 22|-t --url tcp://192.168.10.81:22} PACKAGE",
         "cmrestartpkg [-v|-t|-f] PACKAGE [PACKAGE]",
         "tocsin {start|start|stop|restart|move} [-v] PACKAGE [NODE]",

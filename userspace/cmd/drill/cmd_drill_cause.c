@@ -355,12 +355,12 @@ static const struct fault {
 	  true },
 	{ "data_commands",
 	  "Nothing was interrupted. Try both commands by hand, on the node that runs cmdrill. "
-	  "--write stores $1, and --read prints it only if it is stored.",
+	  "--write stores $1 beside the earlier values, and --read prints it only if it is stored.",
 	  true },
 	{ "data",
-	  "Let the service keep its data on the package's storage, under the same name on all "
-	  "nodes, and save each write before it answers; see drill.rst, Move data to the "
-	  "package's storage.",
+	  "Both commands must use the package's address. If they do, let the service keep its "
+	  "data on the package's storage, under the same name on all nodes, and save each write "
+	  "before it answers; see drill.rst, Move data to the package's storage.",
 	  true },
 	{ "boot", "Read the node's console, and see not-joining.rst.", true },
 	{ "refused", "Remove that obstacle, or take the node out of the package's list.", true },

@@ -9,12 +9,14 @@
 
 /**
  * struct attempt - one run of a command
+ * @offline: it runs without a network
  * @tail: the last bytes of the standard output, in which @value may begin
  * @printed: the standard output has had @value
  * @said: the last line of the standard error; @why: a text on the command's end
  */
 struct attempt {
 	const char *value;
+	bool offline;
 	char tail[VALUE_SIZE];
 	bool printed, line_ended;
 	char said[200], why[400];
@@ -41,17 +43,16 @@ static int output_take(void *arg, int fd, const char *data, size_t size)
 	return 0;
 }
 
-/* Runs @command on this node, with @value as $1. Return: it has exited with 0. */
-static bool command_run(struct drill *drill, const char *command, const char *value,
-			struct attempt *attempt)
+/* Runs @command on this node, with the attempt's value as $1. Return: it has exited with 0. */
+static bool command_run(struct drill *drill, const char *command, struct attempt *attempt)
 {
-	char *const argv[] = {
-		(char *)"/bin/sh", (char *)"-c", (char *)command, (char *)"sh", (char *)value, NULL,
+	const char *const words[] = {
+		"unshare", "--net", "/bin/sh", "-c", command, "sh", attempt->value, NULL,
 	};
+	char *const *argv = (char *const *)words + (attempt->offline ? 0 : 2);
 	struct remote_node *node = drill->remote.self;
 	int code;
 
-	*attempt = (struct attempt){ .value = value };
 	code = remote_run(node, &(struct remote_run){ argv, COMMAND_S, output_take, attempt });
 	if (code < 0)
 		base_str_print(attempt->why, sizeof(attempt->why), "%s", node->error);
@@ -70,16 +71,21 @@ static void value_make(char value[VALUE_SIZE])
 	base_str_print(value, VALUE_SIZE, "drill%s", id);
 }
 
-/* A command that repeats its argument would find everything. */
+/* Fails a read command that would find each value whatever happens to the service. */
 static bool reader_check(struct drill *drill, const char *node)
 {
-	struct attempt attempt;
 	char value[VALUE_SIZE];
+	struct attempt unwritten = { .value = value }, offline = {
+		.value = json_object_iter_key(json_object_iter(drill->values)), .offline = true,
+	};
 
 	value_make(value);
-	return !command_run(drill, drill->read, value, &attempt) || !attempt.printed ||
-	       drill_fail(drill, "data_commands", node,
-			  "the read command prints %s, which was never written", value);
+	if (command_run(drill, drill->read, &unwritten) && unwritten.printed)
+		return drill_fail(drill, "data_commands", node,
+				  "the read command prints %s, which was never written", value);
+	return !command_run(drill, drill->read, &offline) || !offline.printed ||
+	       drill_fail(drill, "data_commands", node, "the read command finds the value even "
+			  "without a network, so it does not ask the package's address");
 }
 
 /* Each attempt has a new value, because one that has failed may have been stored. */
@@ -91,7 +97,8 @@ static bool value_write(struct drill *drill, const char *node, const char *fault
 
 	do {
 		value_make(value);
-		if (command_run(drill, drill->write, value, &attempt)) {
+		attempt = (struct attempt){ .value = value };
+		if (command_run(drill, drill->write, &attempt)) {
 			drill_set(drill->values, value, "%s", node);
 			return true;
 		}
@@ -106,7 +113,8 @@ static bool value_read(struct drill *drill, const char *node, const char *fault,
 	struct attempt attempt;
 
 	do {
-		if (command_run(drill, drill->read, value, &attempt) && attempt.printed)
+		attempt = (struct attempt){ .value = value };
+		if (command_run(drill, drill->read, &attempt) && attempt.printed)
 			return true;
 	} while (drill_watch(drill) && cmd_wait_more(&wait, "reading %s: %s", value, attempt.why));
 	return drill_fail(drill, fault, node, "%s was written while %s ran on %s, and is not read "
@@ -123,7 +131,8 @@ bool drill_data_check(struct drill *drill, const char *node)
 	if (!drill->write)
 		return true;
 	cmd_progress("writing and reading on %s", node);
-	if (!value_write(drill, node, fault))
+	/* A command that overwrites its last value must fail before anything is interrupted. */
+	if (!value_write(drill, node, fault) || (first && !value_write(drill, node, fault)))
 		return false;
 	json_object_foreach(drill->values, value, place)
 		if (!value_read(drill, node, fault, value))
