@@ -439,7 +439,7 @@ static const char *unit_name(const char *unit, char text[CONF_TEXT_MAX])
 static bool is_on_volume(const struct recipe *recipe, const char *path)
 {
 	each_part(recipe, at)
-		if (at->kind == RECIPE_DIRECTORY && sync_is_below(path, at->text))
+		if (at->kind == RECIPE_DIRECTORY && installed_is_below(path, at->text))
 			return true;
 	return false;
 }

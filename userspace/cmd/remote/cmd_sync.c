@@ -61,7 +61,7 @@ static int parent_make(struct remote_tree *here, const struct remote_tree *there
 {
 	struct remote_tree target = *here;
 
-	if (sync_link_follow(target.path)) {
+	if (installed_link_follow(target.path)) {
 		size_t length = strlen(target.path);
 
 		base_str_print(target.path + length, sizeof(target.path) - length, "/");
@@ -288,6 +288,8 @@ static int sync_all(struct sync *sync, char **given, const json_t *packages)
 		return CMD_FAILED;
 	if (!json_object_size(sync->paths))
 		cmd_error("no package has a script or sync_path; name the files that you mean");
+	if (sync->mode != SYNC_FORGET)
+		sync_linked_add(sync->remote.conf, sync->paths);
 	sync->remote.self->chosen = false;
 	sync->failed = remote_reach(&sync->remote);
 	json_object_foreach(sync->paths, hex, nodes)

@@ -5,6 +5,8 @@
 
 #include "cmd_remote_file.h"
 
+#include <installed/installed_tree.h>
+
 enum sync_mode {
 	SYNC_COMPARE,
 	SYNC_PREVIEW,		/* as SYNC_COMPARE, but only what SYNC_COPY would change */
@@ -23,18 +25,14 @@ int sync_main(int argc, char **argv, enum sync_mode mode, const struct cmd_help 
 void sync_scripts_add(const struct conf *conf, const struct conf_package *package, json_t *paths);
 /* The same for the monitors of generic resources, which all nodes need. */
 void sync_monitors_add(const struct conf *conf, json_t *paths);
+/* Adds the files to which the links below @paths lead. */
+void sync_linked_add(const struct conf *conf, json_t *paths);
 
 /**
  * sync_record_change - add @path to the node's list of what cmsync has copied, or remove it
  * Return: CMD_OK, or CMD_FAILED after a message.
  */
 int sync_record_change(struct remote_node *node, const char *path, bool add);
-
-/* Is @path the @directory, or in it? */
-bool sync_is_below(const char *path, const char *directory);
-
-/* Make @path the target of the symbolic link that it is. Return: false: it is none. */
-bool sync_link_follow(char path[BASE_PATH_MAX]);
 
 /* The package whose file system has @path, or NULL. */
 const char *sync_storage_owner(const struct conf *conf, const char *path);

@@ -41,9 +41,9 @@ static bool others_print(FILE *out, const char *old, const char *path)
 	for (size_t length; *old; old += length + !!old[length]) {
 		length = strcspn(old, "\n");
 		base_str_print(line, sizeof(line), "%.*s", (int)length, old);
-		if (!length || sync_is_below(line, path))
+		if (!length || installed_is_below(line, path))
 			continue;
-		covered |= sync_is_below(path, line);
+		covered |= installed_is_below(path, line);
 		fprintf(out, "%s\n", line);
 	}
 	return covered;

@@ -6,16 +6,8 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <base/base_space.h>
 #include <conf/conf_item.h>
-
-bool sync_is_below(const char *path, const char *directory)
-{
-	size_t length = strlen(directory);
-
-	while (length && directory[length - 1] == '/')
-		length--;
-	return !strncmp(path, directory, length) && (!path[length] || path[length] == '/');
-}
 
 const char *sync_storage_owner(const struct conf *conf, const char *path)
 {
@@ -23,18 +15,10 @@ const char *sync_storage_owner(const struct conf *conf, const char *path)
 		const struct conf_item *item = NULL;
 
 		while ((item = conf_item_next(conf, &conf->package[i], item, "fs_directory")))
-			if (sync_is_below(path, conf_text(conf, item->value)))
+			if (installed_is_below(path, conf_text(conf, item->value)))
 				return conf->package[i].name;
 	}
 	return NULL;
-}
-
-/* The package manager installs these, and nodes may have different versions during an upgrade. */
-static bool is_system(const char *path)
-{
-	return (sync_is_below(path, "/usr") && !sync_is_below(path, "/usr/local")) ||
-	       sync_is_below(path, "/bin") || sync_is_below(path, "/sbin") ||
-	       sync_is_below(path, "/lib");
 }
 
 static bool is_binary(const char *path)
@@ -62,23 +46,10 @@ static void path_add(const struct finder *finder, const char *path)
 	json_auto_t *hex = ipc_bytes_of_text(path);
 	const char *key = json_string_value(hex);
 
-	if (key && *path == '/' && (finder->named || !is_system(path)) &&
+	if (key && *path == '/' && (finder->named || !installed_is_system(path)) &&
 	    !sync_storage_owner(finder->conf, path))
 		utf8_object_set_new(finder->paths, key, json_integer(
 			base_json_int(finder->paths, key) | (json_int_t)finder->nodes));
-}
-
-bool sync_link_follow(char path[BASE_PATH_MAX])
-{
-	char target[BASE_PATH_MAX];
-	ssize_t length = readlink(path, target, sizeof(target) - 1);
-	size_t kept;
-
-	if (length <= 0)
-		return false;
-	target[length] = '\0';
-	kept = *target == '/' ? 0 : (size_t)(strrchr(path, '/') + 1 - path);
-	return !base_str_copy(path + kept, BASE_PATH_MAX - kept, target);
 }
 
 /* A script may be a symbolic link, which is of no use without the links and the file behind it. */
@@ -91,8 +62,8 @@ static void script_add(const struct finder *finder, const char *path)
 	if (realpath(path, real) && strcmp(real, path)) {
 		path_add(finder, real);
 		base_str_copy(step, sizeof(step), path);
-		while (!is_system(real) && !sync_storage_owner(finder->conf, real) &&
-		       sync_link_follow(step))
+		while (!installed_is_system(real) && !sync_storage_owner(finder->conf, real) &&
+		       installed_link_follow(step))
 			path_add(finder, step);
 	}
 	path_add(finder, path);
@@ -112,6 +83,37 @@ static void command_add(const struct finder *finder, const char *command)
 	    !sync_storage_owner(finder->conf, path) && !stat(path, &st) && S_ISREG(st.st_mode) &&
 	    !is_binary(path))
 		script_add(finder, path);
+}
+
+/* @top: the directory that is walked */
+struct linked {
+	const struct finder *finder;
+	const char *top;
+};
+
+static bool linked_visit(void *arg, const char *path, const struct stat *st)
+{
+	const struct linked *linked = arg;
+
+	if (!installed_is_below(path, linked->top))
+		path_add(linked->finder, path);
+	return !S_ISDIR(st->st_mode) || !sync_storage_owner(linked->finder->conf, path);
+}
+
+void sync_linked_add(const struct conf *conf, json_t *paths)
+{
+	const struct installed_dirs dirs = { CMD_ETC, CMD_RUN, BASE_SPACE_STATE };
+	json_auto_t *tops = json_deep_copy(paths);
+	const char *hex;
+	json_t *nodes;
+
+	json_object_foreach(tops, hex, nodes) {
+		const struct finder finder = { conf, paths, (u64)json_integer_value(nodes), false };
+		char top[BASE_PATH_MAX] = "";
+
+		base_hex_read(hex, top, strlen(hex) / 2);
+		installed_tree_walk(&dirs, top, linked_visit, &(struct linked){ &finder, top });
+	}
 }
 
 static void named_add(const struct finder *finder, const char *named)

@@ -4,8 +4,43 @@
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <fts.h>
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 #include <ipc/token.h>
+
+/* The kernel follows no more, either. */
+#define LINKS_MAX	40
+
+bool installed_is_below(const char *path, const char *directory)
+{
+	size_t length = strlen(directory);
+
+	while (length && directory[length - 1] == '/')
+		length--;
+	return !strncmp(path, directory, length) && (!path[length] || path[length] == '/');
+}
+
+bool installed_is_system(const char *path)
+{
+	return (installed_is_below(path, "/usr") && !installed_is_below(path, "/usr/local")) ||
+	       installed_is_below(path, "/bin") || installed_is_below(path, "/sbin") ||
+	       installed_is_below(path, "/lib");
+}
+
+bool installed_link_follow(char path[BASE_PATH_MAX])
+{
+	char target[BASE_PATH_MAX];
+	ssize_t length = readlink(path, target, sizeof(target) - 1);
+	size_t kept;
+
+	if (length <= 0)
+		return false;
+	target[length] = '\0';
+	kept = *target == '/' ? 0 : (size_t)(strrchr(path, '/') + 1 - path);
+	return !base_str_copy(path + kept, BASE_PATH_MAX - kept, target);
+}
 
 static bool matches(const char *directory, const char *pattern, const char *real)
 {
@@ -94,6 +129,43 @@ static bool is_shared(const struct installed_dirs *dirs, const FTSENT *file, con
 	       !installed_is_kept(dirs, real);
 }
 
+/* Does @link lead to a file that the administrator keeps, and that all nodes may share? */
+static bool leads_to_shared(const struct installed_dirs *dirs, const char *link)
+{
+	static const char *const transient[] = { "/dev", "/proc", "/run", "/sys", "/var/log" };
+	char real[PATH_MAX];
+	struct stat st;
+
+	if (!realpath(link, real) || installed_is_system(real))
+		return false;
+	for (size_t i = 0; i < sizeof(transient) / sizeof(transient[0]); i++)
+		if (installed_is_below(real, transient[i]))
+			return false;
+	return !stat(real, &st) && S_ISREG(st.st_mode) &&
+	       !installed_left_out(dirs, real, st.st_mode);
+}
+
+/* Visits the file behind @link, and the links in between, unless they are below @base. */
+static void targets_visit(const char *base, const char *link, installed_visit_t *visit, void *arg)
+{
+	char step[BASE_PATH_MAX], directory[PATH_MAX], name[BASE_PATH_MAX];
+	struct stat st;
+
+	base_str_copy(step, sizeof(step), link);
+	for (int count = 0; count < LINKS_MAX && installed_link_follow(step); count++) {
+		char *last = strrchr(step, '/') + 1;
+
+		base_str_copy(name, sizeof(name), last);
+		*last = '\0';
+		if (!realpath(step, directory) ||
+		    snprintf(step, sizeof(step), "%s/%s", directory[1] ? directory : "", name) >=
+		    (int)sizeof(step) || lstat(step, &st))
+			return;
+		if (!installed_is_below(step, base) && !installed_is_system(step))
+			visit(arg, step, &st);
+	}
+}
+
 void installed_tree_walk(const struct installed_dirs *dirs, const char *top,
 			 installed_visit_t *visit, void *arg)
 {
@@ -109,6 +181,9 @@ void installed_tree_walk(const struct installed_dirs *dirs, const char *top,
 			       file->fts_path + skipped);
 		if (!is_shared(dirs, file, real) || !visit(arg, file->fts_path, file->fts_statp))
 			fts_set(tree, file, FTS_SKIP);
+		else if (base && file->fts_level && S_ISLNK(file->fts_statp->st_mode) &&
+			 leads_to_shared(dirs, file->fts_path))
+			targets_visit(base, file->fts_path, visit, arg);
 	}
 	if (tree)
 		fts_close(tree);

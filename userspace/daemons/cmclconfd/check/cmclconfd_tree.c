@@ -152,8 +152,9 @@ static void file_add(struct walk *walk, const char *path, const struct stat *st)
 		       json_string_value(content) ?: target, path);
 	gnutls_hmac_fast(GNUTLS_MAC_SHA256, walk->secret, sizeof(walk->secret), text, strlen(text),
 			 sum);
+	/* With an exclusive or, a file that two links lead to would cancel out. */
 	for (size_t i = 0; i < sizeof(sum); i++)
-		walk->whole[i] ^= sum[i];
+		walk->whole[i] += sum[i];
 	if (++walk->count > LISTED_MAX)
 		return;
 	walk->unnamed |= !is_printable(path);
@@ -226,16 +227,23 @@ static void walk_run(const struct clconfd *daemon, const char *top, installed_vi
 	installed_tree_walk(&dirs, top, visit, walk);
 }
 
+/* Is it a directory or a link that leads onto a package's storage? */
+static bool leads_to_storage(const struct walk *walk, const char *path, const struct stat *st)
+{
+	if (S_ISLNK(st->st_mode))
+		return is_on_storage(walk->conf, path, assist_path_provided);
+	return S_ISDIR(st->st_mode) && is_on_storage(walk->conf, path, assist_path_below);
+}
+
 /* ---- digests ---- */
 
 static bool digest_visit(void *arg, const char *path, const struct stat *st)
 {
 	struct walk *walk = arg;
 
-	if (S_ISDIR(st->st_mode))
-		return !is_on_storage(walk->conf, path, assist_path_below);
-	file_add(walk, path, st);
-	return true;
+	if (!S_ISDIR(st->st_mode))
+		file_add(walk, path, st);
+	return !leads_to_storage(walk, path, st);
 }
 
 static json_t *tree_read(const struct clconfd *daemon, const struct conf *conf,
@@ -274,13 +282,12 @@ json_t *clconfd_trees(const struct clconfd *daemon, const struct conf *conf,
 
 /* ---- watching ---- */
 
-/* A link is not followed. Its directory changes when it is replaced. */
+/* A link needs no watch, because its directory changes when it is replaced. */
 static bool watch_visit(void *arg, const char *path, const struct stat *st)
 {
 	struct walk *walk = arg;
 
-	if (walk->count > LISTED_MAX ||
-	    (S_ISDIR(st->st_mode) && is_on_storage(walk->conf, path, assist_path_below)))
+	if (walk->count > LISTED_MAX || leads_to_storage(walk, path, st))
 		return false;
 	if (walk->count++ && !S_ISLNK(st->st_mode))
 		json_array_append_new(walk->files, utf8_string(path));
