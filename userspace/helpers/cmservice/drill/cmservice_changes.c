@@ -6,6 +6,7 @@
 #include <conf/conf_agent.h>
 
 #include <ctype.h>
+#include <dirent.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <linux/magic.h>
@@ -103,6 +104,28 @@ static int writer_judge(const struct watch *watch, pid_t pid)
 	return 0;
 }
 
+/* The descriptor of a file from O_TMPFILE never learns the name that the file is given. */
+static void name_find(int fd, char path[PATH_MAX])
+{
+	char *name = strrchr(path, '/'), unnamed[48];
+	const struct dirent *entry;
+	struct stat file;
+	DIR *directory;
+
+	if (!name++ || fstat(fd, &file))
+		return;
+	base_str_print(unnamed, sizeof(unnamed), "#%ju (deleted)", (uintmax_t)file.st_ino);
+	if (strcmp(name, unnamed))
+		return;
+	*name = '\0';
+	directory = opendir(path);
+	while (directory && (entry = readdir(directory)))
+		if (entry->d_ino == file.st_ino)
+			base_str_print(name, PATH_MAX - (size_t)(name - path), "%s", entry->d_name);
+	if (directory)
+		closedir(directory);
+}
+
 /* Return: the new text of the file's path, without control characters. */
 static char *path_of(int fd)
 {
@@ -110,9 +133,11 @@ static char *path_of(int fd)
 
 	core_assert(path);
 	base_str_print(link, sizeof(link), "/proc/self/fd/%d", fd);
-	for (ssize_t i = readlink(link, path, PATH_MAX); i-- > 0;)
-		if (iscntrl((unsigned char)path[i]))
-			path[i] = '?';
+	if (readlink(link, path, PATH_MAX) > 0)
+		name_find(fd, path);
+	for (char *c = path; *c; c++)
+		if (iscntrl((unsigned char)*c))
+			*c = '?';
 	return path;
 }
 
