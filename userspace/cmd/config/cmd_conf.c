@@ -201,7 +201,7 @@ static int begin(struct cmd_conf *run)
 	if (!run->conf || !run->report)
 		return cmd_error("out of memory");
 	if (run->old)
-		*run->conf = *run->old;
+		conf_copy(run->conf, run->old);
 	else if (run->cluster_file)
 		conf_init(run->conf);
 	else if (run->tape_file)

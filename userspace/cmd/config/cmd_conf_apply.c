@@ -208,7 +208,7 @@ static int install_in_steps(struct cmd_conf *run, struct cmd_changes *changes)
 					 (unsigned long long)run->old->cluster.generation);
 		if (conf_timing_same(now, goal))
 			return CMD_OK;
-		*run->old = *run->conf;
+		conf_copy(run->old, run->conf);
 		run->conf->cluster.generation++;
 		base_random(id, sizeof(id));
 		base_hex_write(run->id, id, sizeof(id));

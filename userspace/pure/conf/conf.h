@@ -25,6 +25,7 @@
 #define CONF_SUBNETS_MAX	32
 #define CONF_TARGETS_MAX	8	/* polling targets of one subnet */
 #define CONF_PACKAGES_MAX	1000
+#define CONF_NAME_SLOTS		2048	/* above CONF_PACKAGES_MAX */
 #define CONF_PACKAGES_USUAL	300	/* the default of MAX_CONFIGURED_PACKAGES */
 #define CONF_ALL_SERVICES_MAX	3000	/* of all packages together */
 #define CONF_ALL_ADDRESSES_MAX	19200
@@ -376,6 +377,7 @@ struct conf {
 	struct conf_tape tape[CONF_TAPES_MAX];
 	u16 package_count;
 	struct conf_package package[CONF_PACKAGES_MAX + 1];	/* the last: scratch */
+	u16 by_name[CONF_NAME_SLOTS];	/* derived: a hash table of indices + 1 into @package */
 	bool saved_earlier;	/* the files are from cmgetconf --save of a release before 0.7 */
 	bool pool_full;		/* a text did not fit: conf_check() refuses it */
 	bool item_full;		/* the same */
@@ -389,6 +391,9 @@ struct conf {
 
 /* Empty configuration. Its values are what missing records mean: see conf_default.h. */
 void conf_init(struct conf *conf);
+
+/* As an assignment, but without the megabytes that are not in use. */
+void conf_copy(struct conf *to, const struct conf *from);
 
 /* The text behind a reference, "" for 0. Valid while @conf is. */
 const char *conf_text(const struct conf *conf, conf_text_t text);

@@ -2,6 +2,8 @@
 /* An empty configuration, its texts, and finding things in it. */
 #include "conf_pool.h"
 
+#include <bytes/bytes_sum.h>
+
 void conf_cluster_init(struct conf_cluster *cluster)
 {
 	memset(cluster, 0, sizeof(*cluster));
@@ -25,6 +27,7 @@ void conf_init(struct conf *conf)
 {
 	conf_cluster_init(&conf->cluster);
 	conf->package_count = 0;
+	memset(conf->by_name, 0, sizeof(conf->by_name));
 	conf->tape_count = 0;
 	conf->pool[0] = '\0';
 	conf->pool_used = 1;
@@ -32,6 +35,19 @@ void conf_init(struct conf *conf)
 	conf->pool_full = false;
 	conf->item_used = 0;
 	conf->item_full = false;
+}
+
+static void range_copy(struct conf *to, const struct conf *from, const void *start, const void *end)
+{
+	memcpy((char *)to + ((const char *)start - (const char *)from), start,
+	       (size_t)((const char *)end - (const char *)start));
+}
+
+void conf_copy(struct conf *to, const struct conf *from)
+{
+	range_copy(to, from, from, from->package + from->package_count);
+	range_copy(to, from, from->package + CONF_PACKAGES_MAX + 1, from->item + from->item_used);
+	range_copy(to, from, from->pool, from->pool + from->pool_used);
 }
 
 void conf_package_init(struct conf_package *package)
@@ -81,8 +97,34 @@ const struct conf_node *conf_node_by_name(const struct conf *conf, const char *n
 	return NULL;
 }
 
+/* Return: the slot of by_name that has the package @name, or else a free one. */
+static u32 name_slot(const struct conf *conf, const char *name)
+{
+	u32 slot = bytes_fnv32(BYTES_FNV32_BASIS, name, strlen(name)) % CONF_NAME_SLOTS;
+
+	for (u16 at; (at = conf->by_name[slot]); slot = (slot + 1) % CONF_NAME_SLOTS)
+		if (at <= conf->package_count && !strcmp(conf->package[at - 1].name, name))
+			break;
+	return slot;
+}
+
+void conf_names_index(struct conf *conf)
+{
+	memset(conf->by_name, 0, sizeof(conf->by_name));
+	for (u16 i = 0; i < conf->package_count; i++) {
+		u16 *at = &conf->by_name[name_slot(conf, conf->package[i].name)];
+
+		*at = *at ?: i + 1;
+	}
+}
+
+/* The index lacks what has changed since conf_check(), so it cannot say that a name is missing. */
 const struct conf_package *conf_package_by_name(const struct conf *conf, const char *name)
 {
+	u16 at = conf->by_name[name_slot(conf, name)];
+
+	if (at)
+		return &conf->package[at - 1];
 	for (u16 i = 0; i < conf->package_count; i++)
 		if (!strcmp(conf->package[i].name, name))
 			return &conf->package[i];

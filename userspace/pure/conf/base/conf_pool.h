@@ -15,4 +15,7 @@ void conf_cluster_init(struct conf_cluster *cluster);
 /* A package with every default, without a name. */
 void conf_package_init(struct conf_package *package);
 
+/* Renew conf->by_name. */
+void conf_names_index(struct conf *conf);
+
 #endif

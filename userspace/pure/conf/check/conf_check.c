@@ -4,6 +4,7 @@
  * spans nodes.  The packages are in conf_check_package.c.
  */
 #include "conf_relation.h"
+#include <conf/base/conf_pool.h>
 #include <conf/conf_address.h>
 #include <conf/conf_check.h>
 #include <conf/conf_container.h>
@@ -365,6 +366,7 @@ int conf_check(struct conf *conf, struct conf_report *report)
 	u32 before = report->errors;
 
 	sort_nodes(&conf->cluster);
+	conf_names_index(conf);
 	check_ids(&check);
 	each_address(&check, derive_one);
 	derive_paths(&check);

@@ -430,13 +430,25 @@ const struct conf_keyword *conf_keyword_find(enum conf_file_type type, const cha
 	return NULL;
 }
 
-const struct conf_keyword *conf_keyword_by_tag(u16 tag)
+static const struct conf_keyword *tag_search(u16 tag)
 {
 	for (int type = 0; type < CONF_FILES; type++)
 		for (size_t i = 0; i < files[type].count; i++)
 			if (files[type].table[i].tag == tag)
 				return &files[type].table[i];
 	return NULL;
+}
+
+/* Every look at an item comes here, so each tag is searched for only once. */
+const struct conf_keyword *conf_keyword_by_tag(u16 tag)
+{
+	static const struct conf_keyword *_Atomic found[CONF_TAGS];
+
+	if (tag >= CONF_TAGS)
+		return NULL;
+	if (!found[tag])
+		found[tag] = tag_search(tag);
+	return found[tag];
 }
 
 static char fold(char c)

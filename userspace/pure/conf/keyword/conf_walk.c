@@ -3,13 +3,17 @@
 #include "conf_default.h"
 #include <conf/conf_service.h>
 
-/* @as_text: what the parser would read differently if it were left out is visited, too */
+/*
+ * @as_text: what the parser would read differently if it were left out is visited, too
+ * @has_item: by tag; a package has only a few of the many keywords for items
+ */
 struct walk {
 	const struct conf *conf;
 	conf_visit_t visit;
 	void *arg;
 	const struct conf_package *package;
 	bool as_text;
+	bool has_item[CONF_TAGS];
 };
 
 static int emit(struct walk *walk, u16 tag, const struct conf_value *value)
@@ -29,6 +33,13 @@ static int emit_address(struct walk *walk, u16 tag, const struct conf_address *a
 	struct conf_value value = { .address = *address };
 
 	return emit(walk, tag, &value);
+}
+
+static int emit_item(struct walk *walk, const struct conf_item *item)
+{
+	struct conf_value value = conf_item_value(walk->conf, item);
+
+	return emit(walk, item->tag, &value);
 }
 
 static u64 get_number(const void *field, u16 size)
@@ -89,12 +100,9 @@ static int walk_service_items(struct walk *walk, const struct conf_keyword *keyw
 	const struct conf_item *item = NULL;
 	int err = 0;
 
-	while (!err && (item = conf_service_next(walk->conf, walk->package, index, item,
-						 keyword->name))) {
-		struct conf_value value = conf_item_value(walk->conf, item);
-
-		err = walk->visit(walk->arg, keyword, &value);
-	}
+	while (!err && (item = conf_service_next(walk->conf, walk->package, index, item, NULL)))
+		if (item->tag == keyword->tag)
+			err = emit_item(walk, item);
 	return err;
 }
 
@@ -128,7 +136,8 @@ static int walk_scope(struct walk *walk, enum conf_file_type type, enum conf_sco
 	int err = 0;
 
 	for (size_t i = 0; i < count && !err; i++)
-		if (table[i].scope == scope)
+		if (table[i].scope == scope &&
+		    (!(table[i].flags & CONF_ITEM) || walk->has_item[table[i].tag] || walk->as_text))
 			err = walk_keyword(walk, &table[i], base);
 	return err;
 }
@@ -281,13 +290,11 @@ static int walk_items(struct walk *walk, const struct conf_keyword *keyword,
 	int err = 0;
 
 	while (!err && (item = conf_item_next(walk->conf, package, item, NULL))) {
-		const struct conf_keyword *own = conf_keyword_by_tag(item->tag);
-		struct conf_value value = conf_item_value(walk->conf, item);
-
-		if (own == keyword)
+		if (item->tag == keyword->tag)
 			inside = inner != CONF_SCOPES;
-		if (own == keyword || (inside && own->scope == inner))
-			err = walk->visit(walk->arg, own, &value);
+		if (item->tag == keyword->tag ||
+		    (inside && conf_keyword_by_tag(item->tag)->scope == inner))
+			err = emit_item(walk, item);
 	}
 	return err;
 }
@@ -461,7 +468,7 @@ static int walk_list(struct walk *walk, const struct conf_keyword *keyword, cons
 
 int conf_walk_cluster(const struct conf *conf, conf_visit_t visit, void *arg)
 {
-	struct walk walk = { conf, visit, arg, NULL, false };
+	struct walk walk = { .conf = conf, .visit = visit, .arg = arg };
 
 	return walk_scope(&walk, CONF_FILE_CLUSTER, CONF_SCOPE_CLUSTER, &conf->cluster);
 }
@@ -469,15 +476,20 @@ int conf_walk_cluster(const struct conf *conf, conf_visit_t visit, void *arg)
 int conf_walk_package(const struct conf *conf, const struct conf_package *package,
 		      conf_visit_t visit, void *arg)
 {
-	struct walk walk = { conf, visit, arg, package, false };
+	struct walk walk = { .conf = conf, .visit = visit, .arg = arg, .package = package };
+	const struct conf_item *item = NULL;
 
+	while ((item = conf_item_next(conf, package, item, NULL)))
+		walk.has_item[item->tag] = true;
 	return walk_scope(&walk, CONF_FILE_PACKAGE, CONF_SCOPE_PACKAGE, package);
 }
 
 int conf_walk_text(const struct conf *conf, const struct conf_package *package,
 		   conf_visit_t visit, void *arg)
 {
-	struct walk walk = { conf, visit, arg, package, true };
+	struct walk walk = {
+		.conf = conf, .visit = visit, .arg = arg, .package = package, .as_text = true,
+	};
 
 	return package ? walk_scope(&walk, CONF_FILE_PACKAGE, CONF_SCOPE_PACKAGE, package) :
 			 walk_scope(&walk, CONF_FILE_CLUSTER, CONF_SCOPE_CLUSTER, &conf->cluster);
@@ -485,7 +497,7 @@ int conf_walk_text(const struct conf *conf, const struct conf_package *package,
 
 int conf_walk_tapes(const struct conf *conf, conf_visit_t visit, void *arg)
 {
-	struct walk walk = { conf, visit, arg, NULL, false };
+	struct walk walk = { .conf = conf, .visit = visit, .arg = arg };
 
 	return walk_tapes(&walk);
 }
