@@ -46,17 +46,13 @@ static void source_add(const struct ipc_job *job, const struct conf *conf, json_
 static void run_node_call(struct ipc_job *job)
 {
 	struct clconfd_call call = { 0 };
-	struct conf *conf = malloc(sizeof(*conf));
-	const char *node = json_string_value(json_object_get(job->args, "node"));
-	const struct conf_node *found = NULL;
-	const char *reason;
+	const char *node = json_string_value(json_object_get(job->args, "node")), *reason;
+	clconfd_conf_auto_t *conf = clconfd_conf_decode(job->data, job->size, &reason);
+	const struct conf_node *found = conf ? conf_node_by_name(conf, node) : NULL;
 
-	if (conf && !conf_decode(conf, job->data, job->size, &reason))
-		found = conf_node_by_name(conf, node);
 	if (!found) {
 		ipc_job_fail(job, ENOENT, "node %s is not configured; cmviewcl names the "
 			     "nodes", node);
-		free(conf);
 		return;
 	}
 	clconfd_call_init(&call, conf, found);
@@ -66,7 +62,6 @@ static void run_node_call(struct ipc_job *job)
 	if (call.args && !strcmp(call.op, "start-cmcld"))
 		source_add(job, conf, call.args);
 	if (!call.args) {
-		free(conf);
 		ipc_job_fail(job, EACCES, "%s", call.text);
 		return;
 	}
@@ -82,7 +77,6 @@ static void run_node_call(struct ipc_job *job)
 		job->result = json_incref(call.result);
 	clconfd_call_clear(&call);
 	clconfd_role_redact(job, conf);
-	free(conf);
 }
 
 /* What a role may allow is judged in the job, which may wait for the user's name. */
@@ -139,7 +133,7 @@ static void run_silent(struct ipc_job *job)
 {
 	const struct clconfd *daemon = clconfd_of(job);
 	struct clconfd_call *calls = calloc(CONF_NODES_MAX, sizeof(*calls));
-	struct conf *conf = clconfd_store_conf(daemon);
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(daemon);
 	json_t *nodes = json_object();
 	unsigned int count = 0;
 
@@ -153,7 +147,6 @@ static void run_silent(struct ipc_job *job)
 		calls[count].open_timeout_ns = CLCONFD_ABSENT_NS;
 		calls[count++].timeout_ns = CLCONFD_ABSENT_NS;
 	}
-	free(conf);
 	clconfd_call_run_all(daemon, calls, count);
 	for (unsigned int i = 0; i < count; i++) {
 		if (calls[i].silent)

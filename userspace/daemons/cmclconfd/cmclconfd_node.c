@@ -83,23 +83,20 @@ static bool leader_refuse(struct ipc_job *job, const struct conf *conf)
 
 static void run_verify(struct ipc_job *job)
 {
-	struct conf *conf = malloc(sizeof(*conf));
+	const char *reason;
+	clconfd_conf_auto_t *conf = clconfd_conf_decode(job->data, job->size, &reason);
 	const json_t *named = json_object_get(job->args, "changed_and");
 	const struct clconfd_scope *scope;
-	const char *reason = "out of memory";
 	struct clconfd_scope room;
 	json_t *faults, *accounts;
 
-	if (!conf || conf_decode(conf, job->data, job->size, &reason)) {
+	if (!conf) {
 		ipc_job_fail(job, EINVAL, "the configuration that arrived on %s: %s",
 			     clconfd_of(job)->options.node, reason);
-		free(conf);
 		return;
 	}
-	if (leader_refuse(job, conf)) {
-		free(conf);
+	if (leader_refuse(job, conf))
 		return;
-	}
 	scope = named ? clconfd_scope_find(&room, clconfd_of(job), conf, named) : NULL;
 	faults = clconfd_verify(clconfd_of(job), conf, scope, CLCONFD_ALL);
 	clconfd_lun_verify(clconfd_of(job), conf, faults);
@@ -115,7 +112,6 @@ static void run_verify(struct ipc_job *job)
 	job->result = utf8_pack("{s:o, s:o, s:o*}", "faults", clconfd_verify_told(faults),
 				"accounts", accounts, "local_accounts",
 				json_object_size(accounts) ? clconfd_accounts_local() : NULL);
-	free(conf);
 }
 
 static void op_verify(struct ipc_request *request, json_t *args, void *arg)
@@ -142,12 +138,11 @@ static bool may_follow(struct clconfd *daemon, struct ipc_request *request,
 	if (size < 0)
 		return true;
 	if (head.cluster_id != conf->cluster.id) {
-		struct conf *own = clconfd_store_conf(daemon);
+		clconfd_conf_auto_t *own = clconfd_conf_installed(daemon);
 
 		ipc_reply_error(request, EEXIST, "it belongs to another cluster, %s; to take it "
 				"from there, halt that cluster and remove %s on it",
 				own ? own->cluster.name : "?", clconfd_etc(daemon, "cmclconfig"));
-		free(own);
 		return false;
 	}
 	if (head.generation < conf->cluster.generation &&
@@ -209,25 +204,30 @@ static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 	struct clconfd *daemon = arg;
 	struct clconfd_staged staged = { 0 };
 	struct clconfd_upload *upload;
-	const char *id, *coordinator;
-	struct conf *conf;
+	const char *id, *coordinator, *reason;
+	clconfd_conf_auto_t *conf = NULL;
 	int err;
 
 	if (!clconfd_args(request, args, "{s:s,s:s}", "id", &id, "coordinator", &coordinator))
 		return;
-	conf = clconfd_upload_conf(daemon, request, id);
-	if (!conf)
-		return;
 	upload = clconfd_upload_find(daemon, request, id);
+	if (!upload)
+		return;
+	conf = clconfd_conf_decode(upload->data, upload->size, &reason);
+	if (!conf) {
+		ipc_reply_error(request, EINVAL, "the configuration that arrived on %s: %s",
+				daemon->options.node, reason);
+		return;
+	}
 	if (!conf_node_by_name(conf, coordinator) ||
 	    base_str_copy(staged.coordinator, sizeof(staged.coordinator), coordinator)) {
 		ipc_reply_error(request, EINVAL, "prepare: %s is not a node", coordinator);
-		goto out;
+		return;
 	}
 	if (!is_free(daemon, request) || !may_follow(daemon, request, conf) ||
 	    !clconfd_detached_allow(daemon, request, conf, json_object_get(args, "powered_off")) ||
 	    !fits_here(daemon, request, conf))
-		goto out;
+		return;
 	base_str_copy(staged.id, sizeof(staged.id), id);
 	staged.generation = conf->cluster.generation;
 	staged.optional = (u64)json_integer_value(json_object_get(args, "optional"));
@@ -239,8 +239,6 @@ static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 	else
 		ipc_reply_result(request, utf8_pack("{s:s}", "sha256", staged.sha256));
 	clconfd_upload_drop(upload);
-out:
-	free(conf);
 }
 
 static void op_commit(struct ipc_request *request, json_t *args, void *arg)

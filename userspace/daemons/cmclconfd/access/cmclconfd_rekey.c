@@ -18,7 +18,7 @@
  */
 struct rekey {
 	struct ipc_job *job;
-	struct conf *conf;
+	const struct conf *conf;
 	struct clconfd_call call[CONF_NODES_MAX];
 	u16 source;
 	bool begun;
@@ -107,13 +107,12 @@ static void steps_run(struct rekey *rekey)
 
 static void run(struct ipc_job *job)
 {
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 	struct rekey *rekey = conf ? calloc(1, sizeof(*rekey)) : NULL;
 
 	if (!rekey) {
 		ipc_job_fail(job, conf ? ENOMEM : ENOENT, "%s", conf ? "out of memory" :
 			     "no cluster is configured on this node; cmkeygen -f replaces its key");
-		free(conf);
 		return;
 	}
 	rekey->job = job;
@@ -126,7 +125,6 @@ static void run(struct ipc_job *job)
 		clconfd_call_clear(&rekey->call[i]);
 	base_key_wipe(rekey->key, sizeof(rekey->key));
 	free(rekey);
-	free(conf);
 }
 
 void clconfd_rekey(struct ipc_request *request, json_t *args, void *arg)

@@ -86,13 +86,12 @@ static void caller_add(const struct ipc_job *job, json_t *args)
 static void run_send(struct ipc_job *job)
 {
 	const char *name = base_json_text(job->args, "node");
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 	const struct conf_node *node = conf ? conf_node_by_name(conf, name) : NULL;
 	struct clconfd_call call;
 
 	if (node)
 		clconfd_call_init(&call, conf, node);
-	free(conf);
 	if (!node) {
 		ipc_job_fail(job, ENOENT, "it is not configured; cmviewcl names the nodes");
 		return;

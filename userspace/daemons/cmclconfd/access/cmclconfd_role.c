@@ -164,7 +164,7 @@ void clconfd_role_log(const struct ipc_request *request, const char *what, int e
 
 void clconfd_role_nodes(struct ipc_request *request, json_t *args, void *arg)
 {
-	struct conf *conf = clconfd_store_conf(arg);
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(arg);
 	json_t *names = json_array();
 	u16 i;
 
@@ -175,6 +175,5 @@ void clconfd_role_nodes(struct ipc_request *request, json_t *args, void *arg)
 	}
 	for (i = 0; i < conf->cluster.node_count; i++)
 		json_array_append_new(names, utf8_string(conf->cluster.node[i].name));
-	free(conf);
 	ipc_reply_result(request, utf8_pack("{s:o}", "nodes", names));
 }

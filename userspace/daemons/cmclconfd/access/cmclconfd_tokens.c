@@ -81,14 +81,13 @@ void clconfd_tokens(struct ipc_request *request, json_t *args, void *arg)
 
 static void peers_load(const struct clconfd *daemon, struct peers *peers)
 {
-	struct conf *conf = clconfd_store_conf(daemon);
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(daemon);
 
 	peers->count = 0;
 	for (u16 i = 0; conf && i < conf->cluster.node_count; i++)
 		if (strcmp(conf->cluster.node[i].name, daemon->options.node))
 			clconfd_call_init(&peers->call[peers->count++], conf,
 					  &conf->cluster.node[i]);
-	free(conf);
 }
 
 /* @call keeps the result of the question, and gets the error. */

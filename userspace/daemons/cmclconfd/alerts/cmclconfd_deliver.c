@@ -191,7 +191,7 @@ static void detour(struct ipc_job *job, const struct conf *conf, json_t *answer)
 /* The command is that of this node's configuration, whatever the request says. */
 static void run_deliver(struct ipc_job *job)
 {
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 	json_auto_t *answer = NULL;
 
 	json_object_set_new(job->args, "command",
@@ -199,13 +199,11 @@ static void run_deliver(struct ipc_job *job)
 	if (!base_json_is(job->args, "channel", ALERT_MAIL) &&
 	    !*base_json_text(job->args, "command")) {
 		ipc_job_fail(job, ENOENT, "its configuration has no ALERT_COMMAND");
-		free(conf);
 		return;
 	}
 	answer = hand_over(clconfd_of(job), job->args);
 	if (conf && json_object_get(answer, "stopped") && !base_json_flag(job->args, "relayed"))
 		detour(job, conf, answer);
-	free(conf);
 	if (!answer)
 		ipc_job_fail(job, EIO, "tocsin-alert.socket does not answer; run systemctl "
 			     "restart tocsin-alert.socket");

@@ -32,11 +32,11 @@ static void replace(json_t **old, json_t *new)
 static void settings_update(struct clconfd_sender *sender)
 {
 	u64 stamp = clconfd_watch_stamp(clconfd_etc(sender->daemon, "cmclconfig"));
-	struct conf *conf;
+	clconfd_conf_auto_t *conf = NULL;
 
 	if (stamp == sender->stamp)
 		return;
-	conf = clconfd_store_conf(sender->daemon);
+	conf = clconfd_conf_installed(sender->daemon);
 	sender->stamp = stamp;
 	replace(&sender->settings, conf ? alert_settings(conf) : NULL);
 	replace(&sender->peers, json_object());
@@ -46,7 +46,6 @@ static void settings_update(struct clconfd_sender *sender)
 		clconfd_call_init(&call, conf, &conf->cluster.node[i]);
 		utf8_object_set_new(sender->peers, call.node, clconfd_call_node(&call));
 	}
-	free(conf);
 	if (!alert_book_fits(sender->book, base_json_text(sender->settings, "id")))
 		clconfd_sender_resign(sender);
 }
@@ -54,11 +53,10 @@ static void settings_update(struct clconfd_sender *sender)
 static json_t *status_without_cmcld(const struct clconfd_sender *sender)
 {
 	const char *self = sender->daemon->options.node;
-	struct conf *conf = clconfd_store_conf(sender->daemon);
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(sender->daemon);
 	json_t *status = conf ? status_conf_document(conf, STATUS_CONF_STATES, self) : NULL;
 
 	json_object_set_new(status, "self", utf8_string(self));
-	free(conf);
 	return status;
 }
 

@@ -100,17 +100,19 @@ static void fit_check(struct ipc_job *job, const struct conf *conf)
 /* The checksum also finds a file that was replaced between two pieces. */
 static void fetch(struct ipc_job *job, struct clconfd_call *call, bool first)
 {
-	struct conf *conf = malloc(sizeof(*conf));
+	clconfd_conf_auto_t *conf = NULL;
 	const char *reason = "out of memory";
 	ssize_t missing = -ENOMEM;
 
-	job->data = conf ? malloc(CONF_BINARY_MAX) : NULL;
+	job->data = malloc(CONF_BINARY_MAX);
 	if (job->data) {
 		reason = call->text;
 		while ((missing = piece_fetch(job, call)) > 0)
 			;
 	}
-	if (missing || conf_decode(conf, job->data, job->size, &reason))
+	if (!missing)
+		conf = clconfd_conf_decode(job->data, job->size, &reason);
+	if (!conf)
 		ipc_job_fail(job, ESTALE, "the newer configuration of node %s cannot be fetched: "
 			     "%s", call->node, reason);
 	else if (!conf_node_by_name(conf, clconfd_of(job)->options.node))
@@ -118,7 +120,6 @@ static void fetch(struct ipc_job *job, struct clconfd_call *call, bool first)
 	else if (first)
 		fit_check(job, conf);
 	json_object_set_new(job->result, "from", utf8_string(call->node));
-	free(conf);
 }
 
 /* Members do not ask: they may have formed while only nodes with an older one were up. */
@@ -160,7 +161,7 @@ static void findings_report(struct ipc_job *job, const struct conf *own,
 static void run_catchup(struct ipc_job *job)
 {
 	struct clconfd_call *calls = calloc(CONF_NODES_MAX, sizeof(*calls)), *best;
-	struct conf *own = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *own = clconfd_conf_installed(clconfd_of(job));
 	unsigned int count = calls ? sources(job, own, calls) : 0;
 
 	job->result = utf8_pack("{s:b}", "removed", 0);
@@ -177,7 +178,6 @@ static void run_catchup(struct ipc_job *job)
 	for (unsigned int i = 0; i < count; i++)
 		clconfd_call_clear(&calls[i]);
 	free(calls);
-	free(own);
 }
 
 /* A cmcld that is no member finds the new generation itself, and starts again. */

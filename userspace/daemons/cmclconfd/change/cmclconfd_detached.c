@@ -49,7 +49,7 @@ json_t *clconfd_detached_here(const struct clconfd *daemon)
 {
 	struct pkg_saved *saved;
 	size_t count = saved_read(&saved);
-	struct conf *conf = saved ? clconfd_store_conf(daemon) : NULL;
+	clconfd_conf_auto_t *conf = saved ? clconfd_conf_installed(daemon) : NULL;
 	const struct conf_node *self = conf ? conf_node_by_name(conf, daemon->options.node) : NULL;
 	char name[CONF_NAME_MAX + 1];
 	json_t *found = NULL;
@@ -57,7 +57,6 @@ json_t *clconfd_detached_here(const struct clconfd *daemon)
 	for (size_t i = 0; self && i < count && !found; i++)
 		if (pkg_saved_owner(&saved[i], name) == self->id)
 			found = utf8_string(name);
-	free(conf);
 	free(saved);
 	return found;
 }
@@ -152,11 +151,10 @@ static bool recovery_allow(const struct clconfd *daemon, struct ipc_request *req
 bool clconfd_detached_allow(const struct clconfd *daemon, struct ipc_request *request,
 			    const struct conf *next, const json_t *off)
 {
-	struct conf *old = json_array_size(off) ? clconfd_store_conf(daemon) : NULL;
+	clconfd_conf_auto_t *old = json_array_size(off) ? clconfd_conf_installed(daemon) : NULL;
 	struct member_ids ids = old ? clconfd_ids_named(old, off) : (struct member_ids){ 0 };
 	bool allowed = ids.count ? recovery_allow(daemon, request, old, next, &ids) :
 		       clconfd_detached_none(daemon, request);
 
-	free(old);
 	return allowed;
 }

@@ -187,7 +187,7 @@ static void fetch_missing(struct ipc_job *job)
 	struct clconfd_call *calls = calloc(CONF_NODES_MAX, sizeof(*calls));
 	struct clconfd_call *asked[CONF_NODES_MAX] = { NULL };
 	const struct clconfd *daemon = clconfd_of(job);
-	struct conf *conf = clconfd_store_conf(daemon);
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(daemon);
 	unsigned int count = calls && conf ? conf->cluster.node_count : 0;
 	json_auto_t *have = json_object();
 
@@ -206,7 +206,6 @@ static void fetch_missing(struct ipc_job *job)
 		clconfd_call_clear(&calls[i]);
 	}
 	free(calls);
-	free(conf);
 }
 
 static void run_history(struct ipc_job *job)

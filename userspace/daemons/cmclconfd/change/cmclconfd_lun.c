@@ -15,12 +15,11 @@
 
 static bool is_installed(const struct clconfd *daemon, const struct lock_place *place)
 {
-	struct conf *old = clconfd_store_conf(daemon);
+	clconfd_conf_auto_t *old = clconfd_conf_installed(daemon);
 	struct lock_place had;
 	bool is = old && lock_place_find(&had, old, daemon->options.node) &&
 		  had.cluster == place->cluster && !strcmp(had.path, place->path);
 
-	free(old);
 	return is;
 }
 
@@ -70,14 +69,14 @@ static void look(struct ipc_job *job, const struct conf *conf)
 
 static void run_look(struct ipc_job *job)
 {
-	struct conf *conf = job->data ? malloc(sizeof(*conf)) : clconfd_store_conf(clconfd_of(job));
-	const char *reason = "out of memory";
+	const char *reason = "";
+	clconfd_conf_auto_t *conf = job->data ? clconfd_conf_decode(job->data, job->size, &reason) :
+						clconfd_conf_installed(clconfd_of(job));
 
-	if (job->data && (!conf || conf_decode(conf, job->data, job->size, &reason)))
+	if (job->data && !conf)
 		ipc_job_fail(job, EINVAL, "the configuration that arrived: %s", reason);
 	else
 		look(job, conf);
-	free(conf);
 }
 
 void clconfd_lun(struct ipc_request *request, json_t *args, void *arg)
@@ -202,13 +201,12 @@ json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *con
 
 static void run_compare(struct ipc_job *job)
 {
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 
 	if (conf)
 		job->result = clconfd_lun_compare(clconfd_of(job), conf, NULL, 0);
 	else
 		ipc_job_fail(job, ENOENT, "no configuration is installed");
-	free(conf);
 }
 
 void clconfd_lun_check(struct ipc_request *request, json_t *args, void *arg)

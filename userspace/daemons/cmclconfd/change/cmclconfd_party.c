@@ -24,7 +24,7 @@ static bool timeouts_differ(const struct conf_cluster *a, const struct conf_clus
 /* A node without a configuration cannot tell what changes. */
 static void step_classify(struct clconfd_party *party)
 {
-	struct conf *old = clconfd_store_conf(clconfd_of(party->job));
+	const struct conf *old = clconfd_conf_installed(clconfd_of(party->job));
 
 	party->kinds = old ? conf_step_kinds(old, party->conf) : CONF_STEP_NODES;
 	party->retimes = old && timeouts_differ(&old->cluster, &party->conf->cluster);
@@ -37,12 +37,9 @@ struct clconfd_party *clconfd_party_open(struct ipc_job *job)
 	const char *reason = "out of memory";
 
 	if (party)
-		party->conf = malloc(sizeof(*party->conf));
-	if (!party || !party->conf ||
-	    conf_decode(party->conf, job->data, job->size, &reason)) {
+		party->conf = clconfd_conf_decode(job->data, job->size, &reason);
+	if (!party || !party->conf) {
 		ipc_job_fail(job, EINVAL, "the configuration: %s", reason);
-		if (party)
-			free(party->conf);
 		free(party);
 		return NULL;
 	}
@@ -69,8 +66,8 @@ void clconfd_party_close(struct clconfd_party *party)
 	for (unsigned int i = 0; i < party->count; i++)
 		clconfd_call_clear(&party->call[i]);
 	json_decref(party->reasons);
-	free(party->old);
-	free(party->conf);
+	clconfd_conf_put(&party->old);
+	clconfd_conf_put(&party->conf);
 	free(party);
 }
 

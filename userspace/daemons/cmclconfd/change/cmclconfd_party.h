@@ -23,7 +23,7 @@
 struct clconfd_party {
 	struct ipc_job *job;
 	const char *id;
-	struct conf *conf, *old;
+	const struct conf *conf, *old;
 	u32 kinds;
 	bool retimes;
 	unsigned int count, self;

@@ -140,14 +140,10 @@ static enum conf_outcome ask_all(struct ipc_job *job, const struct conf *conf)
 
 static void run_resolve(struct ipc_job *job)
 {
-	struct conf *conf = malloc(sizeof(*conf));
 	const char *reason;
-	enum conf_outcome decision = CONF_OUTCOME_WAIT;
+	clconfd_conf_auto_t *conf = clconfd_conf_decode(job->data, job->size, &reason);
 
-	if (conf && !conf_decode(conf, job->data, job->size, &reason))
-		decision = ask_all(job, conf);
-	free(conf);
-	job->result = json_integer(decision);
+	job->result = json_integer(conf ? ask_all(job, conf) : CONF_OUTCOME_WAIT);
 }
 
 static void act(struct clconfd *daemon, const struct clconfd_staged *staged,

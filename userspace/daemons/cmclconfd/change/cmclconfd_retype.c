@@ -46,9 +46,8 @@ static int check(struct ipc_job *job, const struct conf *old, const struct conf 
 bool clconfd_retype_check(struct ipc_job *job, const struct conf *next,
 			  struct clconfd_call *calls, unsigned int count)
 {
-	struct conf *old = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *old = clconfd_conf_installed(clconfd_of(job));
 	int err = old && any_retyped(old, next) ? check(job, old, next, calls, count) : 0;
 
-	free(old);
 	return !err;
 }

@@ -43,6 +43,20 @@ ssize_t clconfd_store_current(const struct clconfd *daemon, char **data,
 	return err ? err : size;
 }
 
+const struct conf *clconfd_conf_installed(const struct clconfd *daemon)
+{
+	const struct conf *conf;
+	const char *reason;
+	char *data;
+	ssize_t size = base_file_read(clconfd_etc(daemon, "cmclconfig"), CONF_BINARY_MAX, &data);
+
+	if (size < 0)
+		return NULL;
+	conf = clconfd_conf_decode(data, (size_t)size, &reason);
+	free(data);
+	return conf;
+}
+
 struct conf *clconfd_store_conf(const struct clconfd *daemon)
 {
 	struct conf *conf;

@@ -14,6 +14,7 @@
 #define CMCLCONFD_STORE_H
 
 #include "cmclconfd.h"
+#include "cmclconfd_decoded.h"
 
 /* What the first line of cmclconfig.staged says. */
 struct clconfd_staged {
@@ -34,7 +35,9 @@ void clconfd_sha256(const void *data, size_t size, char out[CLCONFD_SHA256_HEX +
 ssize_t clconfd_store_current(const struct clconfd *daemon, char **data,
 			      struct conf_binary_head *head, const char **reason);
 
-/* The same, decoded; the caller frees it. NULL: none, or damaged. */
+/* The same, as clconfd_conf_decode() shares it. NULL: none, or damaged. */
+const struct conf *clconfd_conf_installed(const struct clconfd *daemon);
+/* A copy of its own, which the caller frees. */
 struct conf *clconfd_store_conf(const struct clconfd *daemon);
 
 /* Is one prepared? 0, -ENOENT, or -EINVAL: damaged. @data may be NULL. */

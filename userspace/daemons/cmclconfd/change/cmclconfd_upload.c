@@ -117,29 +117,6 @@ struct clconfd_upload *clconfd_upload_find(struct clconfd *daemon, struct ipc_re
 	return NULL;
 }
 
-struct conf *clconfd_upload_conf(struct clconfd *daemon, struct ipc_request *request,
-				 const char *id)
-{
-	struct clconfd_upload *upload = clconfd_upload_find(daemon, request, id);
-	const char *reason = "";
-	struct conf *conf;
-
-	if (!upload)
-		return NULL;
-	conf = malloc(sizeof(*conf));
-	if (!conf) {
-		ipc_reply_error(request, ENOMEM, "out of memory");
-		return NULL;
-	}
-	if (conf_decode(conf, upload->data, upload->size, &reason)) {
-		free(conf);
-		ipc_reply_error(request, EINVAL, "the configuration that arrived on %s: %s",
-				daemon->options.node, reason);
-		return NULL;
-	}
-	return conf;
-}
-
 bool clconfd_upload_take_copy(struct ipc_job *job, const char *id)
 {
 	struct clconfd_upload *upload = clconfd_upload_find(clconfd_of(job), job->request, id);

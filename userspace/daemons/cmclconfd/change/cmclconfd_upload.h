@@ -8,9 +8,6 @@
 /* A whole upload, or NULL after an error reply to @request. */
 struct clconfd_upload *clconfd_upload_find(struct clconfd *daemon, struct ipc_request *request,
 					   const char *id);
-/* The same, decoded; the caller frees it. */
-struct conf *clconfd_upload_conf(struct clconfd *daemon, struct ipc_request *request,
-				 const char *id);
 void clconfd_upload_drop(struct clconfd_upload *upload);
 void clconfd_upload_forget(struct clconfd *daemon, const char *id);
 

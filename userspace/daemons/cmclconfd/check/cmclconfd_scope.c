@@ -70,15 +70,13 @@ const struct clconfd_scope *clconfd_scope_find(struct clconfd_scope *scope,
 					       const struct clconfd *daemon,
 					       const struct conf *conf, const json_t *named)
 {
-	struct conf *old = clconfd_store_conf(daemon);
+	clconfd_conf_auto_t *old = clconfd_conf_installed(daemon);
 	struct search search = { scope, conf };
 	const json_t *name;
 	size_t at;
 
-	if (!old || affects_all(&old->cluster, &conf->cluster)) {
-		free(old);
+	if (!old || affects_all(&old->cluster, &conf->cluster))
 		return NULL;
-	}
 	memset(scope, 0, sizeof(*scope));
 	json_array_foreach(named, at, name)
 		include(&search, json_string_value(name) ?: "");
@@ -86,6 +84,5 @@ const struct clconfd_scope *clconfd_scope_find(struct clconfd_scope *scope,
 	for (u16 i = 0; i < conf->package_count; i++)
 		scope->package[i] |= is_affected(&search, old, &conf->package[i]);
 	monitors_compare(&search, old);
-	free(old);
 	return scope;
 }

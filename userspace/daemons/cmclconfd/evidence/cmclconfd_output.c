@@ -241,7 +241,7 @@ static void answer(struct ipc_job *job, struct reading *reading)
 static void package_answer(struct ipc_job *job)
 {
 	const char *name = base_json_text(job->args, "package");
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 	struct reading reading = {
 		.conf = conf, .package = conf ? conf_package_by_name(conf, name) : NULL,
 		.args = job->args,
@@ -255,7 +255,6 @@ static void package_answer(struct ipc_job *job)
 	}
 	json_decref(reading.units);
 	json_decref(reading.journal);
-	free(conf);
 }
 
 static void run_output(struct ipc_job *job)

@@ -85,7 +85,7 @@ static void read_one(void *arg, size_t index)
 
 static void run_clocks(struct ipc_job *job)
 {
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 	struct round *round = calloc(1, sizeof(*round));
 	size_t count = 0;
 
@@ -93,7 +93,6 @@ static void run_clocks(struct ipc_job *job)
 	for (u16 i = 0; round && conf && i < conf->cluster.node_count; i++)
 		if (base_json_has(json_object_get(job->args, "nodes"), conf->cluster.node[i].name))
 			clconfd_call_init(&round->call[count++], conf, &conf->cluster.node[i]);
-	free(conf);
 	if (count) {
 		round->daemon = clconfd_of(job);
 		base_pool_each(count, CONF_NODES_MAX, read_one, round);

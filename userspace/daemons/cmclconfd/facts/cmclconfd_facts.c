@@ -38,14 +38,13 @@ static const char *cluster_name(const struct clconfd *daemon, const struct conf_
 {
 	static thread_local char name[CONF_NAME_MAX + 1];
 	static thread_local u64 checksum;
-	struct conf *conf;
+	clconfd_conf_auto_t *conf = NULL;
 
 	if (*name && checksum == head->checksum)
 		return name;
-	conf = clconfd_store_conf(daemon);
+	conf = clconfd_conf_installed(daemon);
 	base_str_print(name, sizeof(name), "%s", conf ? conf->cluster.name : "");
 	checksum = head->checksum;
-	free(conf);
 	return name;
 }
 

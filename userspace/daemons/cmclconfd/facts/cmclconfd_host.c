@@ -169,7 +169,7 @@ static json_t *lvm_settings(void)
 
 static void run_host(struct ipc_job *job)
 {
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 
 	job->result = host_facts(conf);
 	if (conf)
@@ -177,7 +177,6 @@ static void run_host(struct ipc_job *job)
 	json_object_update_new(job->result, clconfd_state(clconfd_of(job)));
 	json_object_set_new(job->result, "lvm", lvm_settings());
 	json_object_set_new(job->result, "time", json_integer(time(NULL)));
-	free(conf);
 }
 
 static void run_boot_kernel(struct ipc_job *job)

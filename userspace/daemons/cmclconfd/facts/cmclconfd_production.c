@@ -49,7 +49,7 @@ static json_t *machine(void)
 
 static void run_production(struct ipc_job *job)
 {
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 	const struct conf_node *self =
 		conf ? conf_node_by_name(conf, clconfd_of(job)->options.node) : NULL;
 
@@ -58,7 +58,6 @@ static void run_production(struct ipc_job *job)
 	json_object_update_new(job->result, machine());
 	if (conf)
 		json_object_update_new(job->result, clconfd_reservations(clconfd_of(job), conf));
-	free(conf);
 }
 
 void clconfd_production(struct ipc_request *request, json_t *args, void *arg)

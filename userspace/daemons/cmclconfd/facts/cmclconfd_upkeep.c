@@ -56,11 +56,10 @@ static u64 certificate_stamp(const struct clconfd *daemon)
 static json_t *certificate_read(const struct clconfd *daemon)
 {
 	char *pem = clconfd_slurp("%s", clconfd_etc(daemon, "cmomd.crt"));
-	struct conf *conf = pem ? clconfd_store_conf(daemon) : NULL;
+	clconfd_conf_auto_t *conf = pem ? clconfd_conf_installed(daemon) : NULL;
 	const struct conf_node *self = conf ? conf_node_by_name(conf, daemon->options.node) : NULL;
 	json_t *facts = self ? clconfd_certificate_examine(pem, self) : NULL;
 
-	free(conf);
 	free(pem);
 	return facts;
 }
@@ -79,6 +78,7 @@ static void *run(void *arg)
 		last_stamp = stamp;
 		clconfd_kernels_update(&kernels, "", base_clock_ns());
 		publish(&shared.kernel, json_deep_copy(kernels.finding));
+		clconfd_conf_sweep();
 		sleep(PERIOD_S);
 	}
 	return NULL;

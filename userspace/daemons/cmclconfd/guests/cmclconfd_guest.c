@@ -139,7 +139,7 @@ static void call_prepare(const struct ipc_job *job, struct clconfd_call *call)
 static void run_call(struct ipc_job *job)
 {
 	struct clconfd_call *calls = calloc(CONF_NODES_MAX, sizeof(*calls));
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 	unsigned int count = 0;
 
 	for (u16 i = 0; calls && conf && i < conf->cluster.node_count; i++) {
@@ -148,7 +148,6 @@ static void run_call(struct ipc_job *job)
 		clconfd_call_init(&calls[count], conf, &conf->cluster.node[i]);
 		call_prepare(job, &calls[count++]);
 	}
-	free(conf);
 	clconfd_call_run_all(clconfd_of(job), calls, count);
 	job->result = json_object();
 	for (unsigned int i = 0; i < count; i++) {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Does libvirt run a job on a package's guest?  The agent's action "job" answers that. */
 #include "cmclconfd_guest_job.h"
+#include "cmclconfd_store.h"
 
 #include <stdlib.h>
 #include <assist/assist_service.h>
 #include <base/base_json.h>
 #include <base/child.h>
 #include <conf/conf_migration.h>
-#include <installed/installed_conf.h>
 
 #define AGENT	"/usr/lib/ocf/resource.d/tocsin/guest"
 
@@ -28,10 +28,10 @@ static void job_add(json_t *result, const char *domain)
 
 static void run(struct ipc_job *job)
 {
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 	const struct conf_package *package = NULL;
-	struct conf *conf;
 
-	if (!installed_conf_load(clconfd_etc(clconfd_of(job), "cmclconfig"), &conf, NULL))
+	if (conf)
 		package = conf_package_by_name(conf, base_json_text(job->args, "package"));
 	job->result = json_object();
 	for (u8 i = 0; package && i < package->service_count; i++) {
@@ -40,7 +40,6 @@ static void run(struct ipc_job *job)
 		if (domain)
 			job_add(job->result, domain);
 	}
-	free(conf);
 }
 
 void clconfd_guest_job(struct ipc_request *request, json_t *args, void *arg)

@@ -70,7 +70,7 @@ void clconfd_fence_verify(const struct clconfd *daemon, const struct conf *conf,
 	const struct conf_cluster *cluster = &conf->cluster;
 	struct fence_call calls[CONF_FENCE_DEVICES_MAX];
 	u64 timeout_ns = cluster->fencing.timeout_ns;
-	struct conf *installed;
+	clconfd_conf_auto_t *installed = NULL;
 	size_t count = 0, failed = 0;
 	bool inherits_tie, loses_tie;
 
@@ -79,13 +79,12 @@ void clconfd_fence_verify(const struct clconfd *daemon, const struct conf *conf,
 	node = &cluster->node[(self - cluster->node + 1) % cluster->node_count];
 	if (!node->fence_count)
 		return;
-	installed = clconfd_store_conf(daemon);
+	installed = clconfd_conf_installed(daemon);
 	inherits_tie = installed && conf_arbiter_name(installed) && !conf_arbiter_name(conf);
 	for (u8 i = 0; i < node->fence_count; i++)
 		if (inherits_tie ||
 		    !is_installed(installed, node->name, conf_fence_digest(conf, &node->fence[i])))
 			calls[count++].device = &node->fence[i];
-	free(installed);
 	ask(daemon, conf, FENCE_CHECK, timeout_ns < VERIFY_NS ? timeout_ns : VERIFY_NS, calls,
 	    count);
 	disproved_discard(calls, count);
@@ -251,7 +250,7 @@ static void device_serve(struct ipc_job *job, const struct conf *conf, const str
 
 static void run_fence(struct ipc_job *job)
 {
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 	const char *name = base_json_text(job->args, "node");
 	const struct conf_node *node = conf ? conf_node_by_name(conf, name) : NULL;
 
@@ -261,7 +260,6 @@ static void run_fence(struct ipc_job *job)
 		status_serve(job, conf, node);
 	else
 		device_serve(job, conf, node);
-	free(conf);
 }
 
 void clconfd_fence(struct ipc_request *request, json_t *args, void *arg)

@@ -10,11 +10,11 @@
 
 struct clconfd_handover *clconfd_handover_open(struct ipc_job *job)
 {
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	const struct conf *conf = clconfd_conf_installed(clconfd_of(job));
 	struct clconfd_handover *handover = conf ? calloc(1, sizeof(*handover)) : NULL;
 
 	if (!handover) {
-		free(conf);
+		clconfd_conf_put(&conf);
 		return NULL;
 	}
 	handover->job = job;
@@ -30,7 +30,7 @@ void clconfd_handover_close(struct clconfd_handover *handover)
 		return;
 	for (u16 i = 0; i < handover->configured.count; i++)
 		clconfd_call_clear(&handover->voter[i].call);
-	free(handover->conf);
+	clconfd_conf_put(&handover->conf);
 	free(handover);
 }
 

@@ -20,7 +20,7 @@ struct clconfd_voter {
 /* @conf: the installed configuration, owned; @configured: its nodes */
 struct clconfd_handover {
 	struct ipc_job *job;
-	struct conf *conf;
+	const struct conf *conf;
 	struct member_ids configured;
 	struct member_handover rule;
 	struct clconfd_voter voter[CONF_NODES_MAX];

@@ -108,9 +108,8 @@ u64 clconfd_vote_era(const struct clconfd *daemon, const struct conf *conf)
 
 void clconfd_vote_era_get(struct ipc_request *request, json_t *args, void *arg)
 {
-	struct conf *conf = clconfd_store_conf(arg);
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(arg);
 	u64 epoch = conf ? clconfd_vote_era(arg, conf) : 0;
 
-	free(conf);
 	ipc_reply_result(request, utf8_pack("{s:I}", "epoch", (json_int_t)epoch));
 }

@@ -59,7 +59,7 @@ static void run_drill(struct ipc_job *job)
 	const char *package = base_json_text(job->args, "package");
 	json_t *mark = json_object_get(job->args, "mark");
 	json_t *drills = json_object_get(job->args, "drills");
-	struct conf *conf = *package ? clconfd_store_conf(daemon) : NULL;
+	clconfd_conf_auto_t *conf = *package ? clconfd_conf_installed(daemon) : NULL;
 	json_t *record = clconfd_record_lock(daemon), *last;
 	char digest[CLCONFD_SHA256_HEX + 1];
 
@@ -71,7 +71,6 @@ static void run_drill(struct ipc_job *job)
 	job->result = utf8_pack("{s:b,s:b,s:o*,s:s*}", "leads", is_led_here(daemon),
 				"saved", drills && !clconfd_record_save(), "last", last,
 				"digest", digest_of(conf, package, digest) ? digest : NULL);
-	free(conf);
 }
 
 void clconfd_drill(struct ipc_request *request, json_t *args, void *arg)
@@ -84,7 +83,7 @@ void clconfd_drill(struct ipc_request *request, json_t *args, void *arg)
 static void run_drills(struct ipc_job *job)
 {
 	const struct clconfd *daemon = clconfd_of(job);
-	struct conf *conf = clconfd_store_conf(daemon);
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(daemon);
 	char digest[CLCONFD_SHA256_HEX + 1];
 	json_auto_t *drills = NULL;
 	json_t *all, *drill;
@@ -100,7 +99,6 @@ static void run_drills(struct ipc_job *job)
 						    incident_drill_summary(drill, digest));
 		job->result = utf8_pack("{s:o}", "drills", all);
 	}
-	free(conf);
 }
 
 void clconfd_drills(struct ipc_request *request, json_t *args, void *arg)

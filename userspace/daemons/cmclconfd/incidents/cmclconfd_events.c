@@ -72,12 +72,11 @@ static void events_read(struct ipc_job *job)
 
 static void run_events(struct ipc_job *job)
 {
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 
 	if (clconfd_events_may_look(job, conf))
 		events_read(job);
 	clconfd_role_redact(job, conf);
-	free(conf);
 }
 
 void clconfd_events(struct ipc_request *request, json_t *args, void *arg)
@@ -155,21 +154,19 @@ static void ask_all(struct ipc_job *job, const struct conf *conf, const char *op
 static void run_all(struct ipc_job *job, const char *op)
 {
 	const char *package = base_json_text(job->args, "package");
-	struct conf *conf = malloc(sizeof(*conf));
-	const char *reason = "out of memory";
+	const char *reason;
+	clconfd_conf_auto_t *conf = clconfd_conf_decode(job->data, job->size, &reason);
 
-	if (!conf || conf_decode(conf, job->data, job->size, &reason))
+	if (!conf)
 		ipc_job_fail(job, EINVAL, "%s: %s", clconfd_etc(clconfd_of(job), "cmclconfig"),
 				 reason);
 	else if (!role_check(job, conf, op))
-		goto out;
+		return;
 	else if (!strcmp(op, "output") && !conf_package_by_name(conf, package))
 		ipc_job_fail(job, ENOENT, "package %.100s is not configured; cmviewcl names the "
 			     "packages", package);
 	else
 		ask_all(job, conf, op);
-out:
-	free(conf);
 }
 
 static void run_all_events(struct ipc_job *job)

@@ -177,7 +177,7 @@ static s64 time_us(const json_t *args, const char *name)
 static void run_incidents(struct ipc_job *job)
 {
 	const struct clconfd *daemon = clconfd_of(job);
-	struct conf *conf = clconfd_store_conf(daemon);
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(daemon);
 	json_t *missing = NULL;
 	const struct incident_query query = {
 		.package = base_json_text_or(job->args, "package", NULL),
@@ -190,7 +190,6 @@ static void run_incidents(struct ipc_job *job)
 	if (clconfd_events_may_look(job, conf))
 		missing = base_json_flag(job->args, "local") ? json_array() :
 			  clconfd_incidents_fetch(daemon, conf);
-	free(conf);
 	if (!missing)
 		return;
 	record = clconfd_record_lock(daemon);

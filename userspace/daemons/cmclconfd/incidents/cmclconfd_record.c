@@ -243,12 +243,12 @@ static void turn(const struct clconfd *daemon, bool patient)
 {
 	s64 joins = incident_joins(clconfd_record_lock(daemon));
 	json_auto_t *missing = NULL;
-	struct conf *conf;
+	clconfd_conf_auto_t *conf = NULL;
 
 	/* The next reading is not skipped: two writes within one tick leave the same stamp. */
 	shared.spool_stamp = 0;
 	clconfd_record_unlock();
-	conf = clconfd_cmcld_runs(daemon) ? clconfd_store_conf(daemon) : NULL;
+	conf = clconfd_cmcld_runs(daemon) ? clconfd_conf_installed(daemon) : NULL;
 	if (!conf)
 		return;
 	missing = clconfd_incidents_fetch(daemon, conf);
@@ -259,20 +259,18 @@ static void turn(const struct clconfd *daemon, bool patient)
 	}
 	clconfd_record_unlock();
 	review(daemon, conf, !patient);
-	free(conf);
 }
 
 /* A node that has joined lacks what happened while it was away, and the others may fail next. */
 static void fetch_after_join(const struct clconfd *daemon)
 {
 	bool due = incident_joins(clconfd_record_lock(daemon)) != shared.fetched;
-	struct conf *conf;
+	clconfd_conf_auto_t *conf = NULL;
 
 	clconfd_record_unlock();
-	conf = due && clconfd_cmcld_runs(daemon) ? clconfd_store_conf(daemon) : NULL;
+	conf = due && clconfd_cmcld_runs(daemon) ? clconfd_conf_installed(daemon) : NULL;
 	if (conf)
 		json_decref(clconfd_incidents_fetch(daemon, conf));
-	free(conf);
 }
 
 static void *follow(void *arg)
