@@ -183,7 +183,6 @@ static int begin_installed(struct cmd_conf *run)
 
 static int begin(struct cmd_conf *run)
 {
-	u8 id[16];
 	int code = begin_installed(run);
 
 	if (code)
@@ -194,8 +193,8 @@ static int begin(struct cmd_conf *run)
 				 "cmgetconf --history shows the changes",
 				 (unsigned long long)run->before,
 				 (unsigned long long)run->expected);
-	base_random(id, sizeof(id));
-	base_hex_write(run->id, id, sizeof(id));
+	if (!*run->id)
+		cmd_conf_id_renew(run);
 	run->conf = malloc(sizeof(*run->conf));
 	run->report = calloc(1, sizeof(*run->report));
 	if (!run->conf || !run->report)

@@ -27,7 +27,7 @@
  * @newer: the check of the nodes found one with a newer generation than this node's
  * @lacking: the check of the nodes found such nodes: "n1, n2"
  * @running: the check of the nodes found a cmcld
- * @id: name of this run's upload
+ * @id: name of this run's upload and change
  * @compose, @arg: see cmd_conf_apply_with()
  * @expected: of --if-generation, or 0; @restart: --restart
  * @now: --now; @named: its operands, up to a NULL; @taking_back: this run undoes one that failed
@@ -95,7 +95,9 @@ int cmd_conf_apply(struct cmd_conf *run, bool force);
 int cmd_conf_apply_with(struct cmd_conf *run, int (*compose)(struct cmd_conf *run), void *arg,
 			bool force);
 
-/* Send to this node's cmclconfd, for "check" and "install". */
+void cmd_conf_id_renew(struct cmd_conf *run);
+
+/* Send to this node's cmclconfd, for "check" and "install", unless it has the same bytes. */
 int cmd_conf_upload(struct cmd_conf *run);
 
 void cmd_conf_free(struct cmd_conf *run);

@@ -196,7 +196,6 @@ static int paths_keep(struct cmd_conf *run)
 static int install_in_steps(struct cmd_conf *run, struct cmd_changes *changes)
 {
 	struct conf_timing goal = conf_timing_get(run->conf), now = conf_timing_get(run->old);
-	u8 id[sizeof(run->id) / 2];
 
 	for (bool first = true;; first = false) {
 		now = conf_timing_next(now, goal);
@@ -210,8 +209,7 @@ static int install_in_steps(struct cmd_conf *run, struct cmd_changes *changes)
 			return CMD_OK;
 		conf_copy(run->old, run->conf);
 		run->conf->cluster.generation++;
-		base_random(id, sizeof(id));
-		base_hex_write(run->id, id, sizeof(id));
+		cmd_conf_id_renew(run);
 	}
 }
 
@@ -325,10 +323,13 @@ static int carry_out(struct cmd_conf *run, struct cmd_changes *changes, bool for
 int cmd_conf_apply(struct cmd_conf *run, bool force)
 {
 	struct cmd_changes changes = { .quiet = run->taking_back, .applying = !run->preview };
-	int code = run->preview ? CMD_OK : cmd_catch_up();
+	int code = CMD_OK;
 
+	cmd_conf_id_renew(run);
 	if (run->preview)
 		cmd_outdated_warn();
+	else
+		code = cmd_catch_up(run->id);
 	run->applying = true;
 	if (!code)
 		code = cmd_conf_read(run);

@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <base/base_json.h>
 #include <conf/conf_address.h>
 #include <conf/conf_binary.h>
 #include <installed/installed_conf.h>
@@ -105,16 +106,35 @@ static int upload(struct cmd_conf *run, const u8 *data, size_t size, char *hex)
 	return CMD_OK;
 }
 
+/* Has cmclconfd still got these bytes, from the check? */
+static bool is_uploaded(const struct cmd_conf *run, const u8 *data, size_t size)
+{
+	json_auto_t *state = cluster_answer(NULL, "cmclconfd", "ping",
+					    utf8_pack("{s:s}", "upload", run->id), SILENCE_NS);
+	struct conf_binary_head head;
+
+	return !conf_binary_head(&head, data, size, NULL) &&
+	       base_json_int(state, "upload") == (json_int_t)head.checksum;
+}
+
+void cmd_conf_id_renew(struct cmd_conf *run)
+{
+	u8 id[sizeof(run->id) / 2];
+
+	base_random(id, sizeof(id));
+	base_hex_write(run->id, id, sizeof(id));
+}
+
 int cmd_conf_upload(struct cmd_conf *run)
 {
 	u8 *data = malloc(CONF_BINARY_MAX);
 	char *hex = malloc(2 * CHUNK + 1);
 	int size = data && hex ? conf_encode(run->conf, data, CONF_BINARY_MAX) : -ENOMEM;
-	int code;
+	int code = CMD_OK;
 
 	if (size < 0)
 		code = cmd_error("the configuration: %s", strerror(-size));
-	else
+	else if (!is_uploaded(run, data, (size_t)size))
 		code = upload(run, data, (size_t)size, hex);
 	free(hex);
 	free(data);

@@ -163,7 +163,7 @@ static void session_close(const struct cmd_conf *run, const struct session *sess
 int cmd_conf_edit(struct cmd_conf *run, const char *package, bool force)
 {
 	static struct session session;
-	int code = run->preview ? CMD_OK : cmd_catch_up();
+	int code = run->preview ? CMD_OK : cmd_catch_up(NULL);
 
 	session.package = package;
 	if (package)

@@ -103,11 +103,11 @@ int cmd_halted_override(json_t *nodes, json_t *off)
 	return code ?: members_tell(nodes, off);
 }
 
-int cmd_catch_up(void)
+int cmd_catch_up(const char *change)
 {
 	const char *from;
 	json_t *reply;
-	int code = CMD_OK, err = ask("catch-up", NULL, &reply);
+	int code = CMD_OK, err = ask("catch-up", utf8_pack("{s:s*}", "id", change), &reply);
 
 	from = json_string_value(json_object_get(reply, "from"));
 	if (err == -ESTALE && json_is_string(reply))

@@ -17,8 +17,11 @@ void cmd_halted(const char *node);
  */
 json_t *cmd_halted_refusal(json_t *nodes, bool *advised);
 
-/* Fetch a newer configuration from the other nodes. CMD_OK, or CMD_FAILED after a message. */
-int cmd_catch_up(void);
+/*
+ * Fetch a newer configuration from the other nodes. CMD_OK, or CMD_FAILED after a message.
+ * @change: the id of the change that follows, and that takes over the connections; or NULL
+ */
+int cmd_catch_up(const char *change);
 
 /* A member that waits for the fence device of a node in @off needs no other silent node. */
 void cmd_halted_silent_drop(json_t *nodes, const json_t *off);

@@ -232,7 +232,7 @@ int cmruncl_main(int argc, char **argv)
 		json_decref(wanted);
 		return code ?: cmd_usage_error("'%s' is not expected", argv[optind]);
 	}
-	all = preview || !cmd_catch_up() ? cluster_nodes() : NULL;
+	all = preview || !cmd_catch_up(NULL) ? cluster_nodes() : NULL;
 	code = all ? nodes_choose(wanted, off, all) : CMD_FAILED;
 	if (!code && !preview)
 		code = confirm(wanted, off, all, force);

@@ -90,7 +90,7 @@ int cmrunnode_main(int argc, char **argv)
 		else if (cmd_wiring_option(optarg, &probe))
 			return CMD_USAGE;
 	}
-	if (!how.preview && cmd_catch_up())
+	if (!how.preview && cmd_catch_up(NULL))
 		return CMD_FAILED;
 	if (probe && check_wiring(argv + optind, argc - optind))
 		return CMD_FAILED;

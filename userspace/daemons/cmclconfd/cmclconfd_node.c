@@ -57,6 +57,9 @@ static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 		json_object_set_new(state, "module_error", utf8_string(why));
 	json_object_set_new(state, "detached", clconfd_detached_here(arg) ?: json_null());
 	json_object_set_new(state, "installed", utf8_string(clconfd_installed_version()));
+	if (json_object_get(args, "upload"))
+		json_object_set_new(state, "upload",
+				    clconfd_upload_checksum(arg, base_json_text(args, "upload")));
 	ipc_reply_result(request, state);
 }
 
@@ -65,14 +68,14 @@ static void op_gather(struct ipc_request *request, json_t *args, void *arg)
 	clconfd_gather(arg, request, args, clconfd_state(arg));
 }
 
-/* Fail the job if the node that leads the change is too old. A request does not tell that. */
+/* Fail the job if the node that leads the change is too old. One before 0.7 must be asked. */
 static bool leader_refuse(struct ipc_job *job, const struct conf *conf)
 {
 	const struct conf_node *leader = conf_node_by_name(conf, base_json_text(job->args, "from"));
 	struct net_call *connection = NULL;
 	struct clconfd_call call;
 
-	if (!leader)
+	if (!leader || base_version_is_supported(base_json_text(job->args, "version")))
 		return false;
 	clconfd_call_init(&call, conf, leader);
 	if (clconfd_call_open(clconfd_of(job), &call, &connection) == -EPROTONOSUPPORT)

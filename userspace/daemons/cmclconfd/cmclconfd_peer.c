@@ -2,6 +2,8 @@
 #include "cmclconfd_peer.h"
 #include "cmclconfd_reach.h"
 
+#include <pthread.h>
+#include <stdlib.h>
 #include <base/base_json.h>
 #include <base/base_pool.h>
 #include <base/version.h>
@@ -11,6 +13,21 @@
 #define OPEN_TIMEOUT_NS (10 * BASE_NS_PER_S)
 #define CALL_TIMEOUT_NS (30 * BASE_NS_PER_S)
 #define POLL_TIMEOUT_NS (4 * BASE_NS_PER_S)
+/* A kept connection that does not answer so soon is replaced. */
+#define PROMPT_NS	(200 * BASE_NS_PER_MS)
+#define KEPT_NS		(5 * BASE_NS_PER_S)
+
+/* The connection of a change to one node, between two calls. */
+struct kept {
+	struct kept *next;
+	struct net_call *connection;
+	u64 since_ns;
+	char change[CLCONFD_ID_MAX], node[CONF_NAME_MAX + 1];
+	char address[CLCONFD_ADDRESSES_MAX][NET_ADDRESS_TEXT_MAX];
+};
+
+static pthread_mutex_t kept_lock = PTHREAD_MUTEX_INITIALIZER;
+static struct kept *kept_list;
 
 void clconfd_call_init(struct clconfd_call *call, const struct conf *conf,
 		       const struct conf_node *node)
@@ -143,7 +160,7 @@ bool clconfd_call_possible(struct ipc_job *job, const struct clconfd_call *calls
 	return !err;
 }
 
-/* Ask a new connection for the node's release. Return: 0; -EPROTONOSUPPORT: it is too old. */
+/* Ask a connection for the node's release. Return: 0; -EPROTONOSUPPORT: it is too old. */
 static int release_check(struct clconfd_call *call, struct net_call *connection, u64 timeout_ns)
 {
 	json_auto_t *args = utf8_pack("{s:b}", "version_only", 1);
@@ -220,6 +237,74 @@ int clconfd_call_open(const struct clconfd *daemon, struct clconfd_call *call,
 	return err;
 }
 
+/* ---- one connection for a change ---- */
+
+/*
+ * Return: the connection that @call's change has to its node, or NULL.  Closes those that are old,
+ * and that of another change to the node.  @call may be NULL.
+ */
+static struct net_call *kept_take(const struct clconfd_call *call)
+{
+	struct net_call *found = NULL;
+
+	pthread_mutex_lock(&kept_lock);
+	for (struct kept **at = &kept_list, *each; (each = *at); ) {
+		bool meant = call && !strcmp(each->node, call->node);
+
+		if (!meant && base_clock_ns() - each->since_ns < KEPT_NS) {
+			at = &each->next;
+			continue;
+		}
+		if (meant && !found && !strcmp(each->change, call->change) &&
+		    !memcmp(each->address, call->address, sizeof(each->address)))
+			found = each->connection;
+		else
+			net_call_close(each->connection);
+		*at = each->next;
+		free(each);
+	}
+	pthread_mutex_unlock(&kept_lock);
+	return found;
+}
+
+static void keep(const struct clconfd_call *call, struct net_call *connection)
+{
+	struct kept *kept = malloc(sizeof(*kept));
+
+	if (!kept)
+		return net_call_close(connection);
+	*kept = (struct kept){ .connection = connection, .since_ns = base_clock_ns() };
+	base_str_copy(kept->change, sizeof(kept->change), call->change);
+	memcpy(kept->node, call->node, sizeof(kept->node));
+	memcpy(kept->address, call->address, sizeof(kept->address));
+	pthread_mutex_lock(&kept_lock);
+	kept->next = kept_list;
+	kept_list = kept;
+	pthread_mutex_unlock(&kept_lock);
+}
+
+void clconfd_call_sweep(void)
+{
+	kept_take(NULL);
+}
+
+/*
+ * Take up the connection of @call's change, or open one.  The ping comes first, because a request
+ * to a node or over a network that has failed meanwhile would wait for its whole timeout.
+ */
+static int call_connect(const struct clconfd *daemon, struct clconfd_call *call,
+			struct net_call **connection)
+{
+	*connection = call->change ? kept_take(call) : NULL;
+	if (*connection && !release_check(call, *connection, PROMPT_NS))
+		return 0;
+	net_call_close(*connection);
+	*connection = NULL;
+	return clconfd_call_open(daemon, call, connection);
+}
+
+/* ---- calls ---- */
+
 void clconfd_call_run(const struct clconfd *daemon, struct clconfd_call *call)
 {
 	struct ipc_call request = request_of(call);
@@ -231,12 +316,16 @@ void clconfd_call_run(const struct clconfd *daemon, struct clconfd_call *call)
 		run_here(daemon, call);
 		return;
 	}
-	call->error = clconfd_call_open(daemon, call, &connection);
+	call->error = call_connect(daemon, call, &connection);
 	if (call->error)
 		return;
 	err = net_call(connection, &request, &reply);
+	/* Without a reply, the node may still be working on the request. */
+	if (call->change && reply)
+		keep(call, connection);
+	else
+		net_call_close(connection);
 	settle(call, call->op, err, reply);
-	net_call_close(connection);
 }
 
 struct round {

@@ -12,6 +12,7 @@
  * @address: where the node may be reached, preferred in this order; none is needed
  *	for this node itself
  * @source: the address of this node to connect from; NULL: the kernel chooses
+ * @change: the id of a change, whose calls to the node share one connection; NULL: none
  * @open_timeout_ns: for the handshake; 0: the usual
  * @connect_ns: the most for the TCP connection, see clconfd_reach(); 0: as @open_timeout_ns
  * @reached: set to the one of @address that has answered, if any has
@@ -24,6 +25,7 @@ struct clconfd_call {
 	unsigned int address_count;
 	char address[CLCONFD_ADDRESSES_MAX][NET_ADDRESS_TEXT_MAX];
 	const char *source;
+	const char *change;
 	const char *reached;
 	bool silent;
 	const char *op;
@@ -53,6 +55,9 @@ bool clconfd_call_possible(struct ipc_job *job, const struct clconfd_call *calls
 			   unsigned int count);
 
 void clconfd_call_run(const struct clconfd *daemon, struct clconfd_call *call);
+
+/* Close the connections of changes that have made no call for some seconds. */
+void clconfd_call_sweep(void);
 
 /*
  * For several requests to another node; the caller closes @connection.

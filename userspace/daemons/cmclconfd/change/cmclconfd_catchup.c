@@ -47,6 +47,7 @@ static struct clconfd_call *newest(const struct ipc_job *job, const struct conf 
 
 	for (unsigned int i = 0; i < count; i++) {
 		calls[i].op = "ping";
+		calls[i].change = json_string_value(json_object_get(job->args, "id"));
 		asked[i] = &calls[i];
 	}
 	clconfd_call_poll(clconfd_of(job), asked, count);

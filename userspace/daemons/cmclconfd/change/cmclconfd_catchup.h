@@ -6,9 +6,10 @@
 #include "cmclconfd.h"
 
 /**
- * clconfd_catchup - "catch-up" {from?, retire?, spread?, epoch?, check?}
+ * clconfd_catchup - "catch-up" {from?, retire?, spread?, epoch?, check?, id?}
  *	-> {generation, removed, from?}
  * from: {name, addresses} of the node to ask; without it all configured nodes are asked
+ * id: of the change that follows, and that takes over the connections
  * retire: if the newest generation lacks this node, give up the configuration and the vote
  * spread: if this node has the newest, have the nodes with an older one fetch it
  * epoch: add the epoch of the newest view on the other nodes' disks to the result

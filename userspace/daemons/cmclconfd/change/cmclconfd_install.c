@@ -13,6 +13,7 @@
 #include <stdlib.h>
 
 #include <base/base_json.h>
+#include <base/version.h>
 #include <conf/conf_lun.h>
 #include <conf/conf_step.h>
 
@@ -26,11 +27,12 @@ static json_t *with_origin(const struct clconfd_party *party, const json_t *orig
 	return utf8_pack("{s:s,s:o*}", "id", party->id, "origin", json_deep_copy(origin));
 }
 
-/* Sends the bytes to every node that is still good, piece by piece. */
+/* Sends the bytes to every node that is still good and lacks them, piece by piece. */
 static void send_pieces(struct clconfd_party *party)
 {
 	const struct ipc_job *job = party->job;
-	char *hex = malloc(2 * CLCONFD_CHUNK + 1);
+	u64 lacking = ~(party->uploaded | party->away) & ~0ULL >> (64 - party->count);
+	char *hex = lacking ? malloc(2 * CLCONFD_CHUNK + 1) : NULL;
 
 	for (size_t offset = 0; hex && offset < job->size; offset += CLCONFD_CHUNK) {
 		size_t bytes = job->size - offset < CLCONFD_CHUNK ? job->size - offset :
@@ -41,7 +43,7 @@ static void send_pieces(struct clconfd_party *party)
 		args = utf8_pack("{s:s,s:I,s:I,s:s}", "id", party->id, "size",
 				 (json_int_t)job->size, "offset", (json_int_t)offset,
 				 "data", hex);
-		clconfd_party_ask(party, "stage", args);
+		clconfd_party_ask_some(party, lacking, "stage", args);
 	}
 	free(hex);
 }
@@ -76,9 +78,8 @@ void clconfd_install_check(struct ipc_job *job)
 	clconfd_party_gather(party);
 	if (!clconfd_party_failed(party)) {
 		send_pieces(party);
-		args = utf8_pack("{s:s,s:O*,s:O*}", "id", party->id, "changed_and",
-				 json_object_get(job->args, "changed_and"), "returning",
-				 json_object_get(job->args, "returning"));
+		args = utf8_pack("{s:s}", "version", TOCSIN_VERSION);
+		json_object_update_missing(args, job->args);
 		clconfd_party_ask(party, "verify", args);
 		clconfd_accounts_compare(clconfd_of(job), party->conf, party->call, party->count);
 	}

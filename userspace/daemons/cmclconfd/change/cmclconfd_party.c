@@ -52,6 +52,7 @@ struct clconfd_party *clconfd_party_open(struct ipc_job *job)
 	for (unsigned int i = 0; i < party->count; i++) {
 		clconfd_call_init(&party->call[i], party->conf,
 				  &party->conf->cluster.node[i]);
+		party->call[i].change = party->id;
 		if (!strcmp(party->call[i].node, clconfd_of(job)->options.node))
 			party->self = i;
 	}
@@ -94,7 +95,7 @@ static void failed_leave_out(struct clconfd_party *party)
 	}
 }
 
-void clconfd_party_ask(struct clconfd_party *party, const char *op, json_t *args)
+void clconfd_party_ask_some(struct clconfd_party *party, u64 nodes, const char *op, json_t *args)
 {
 	struct clconfd_call *asked[CONF_NODES_MAX] = { NULL };
 	unsigned int count = 0;
@@ -102,7 +103,7 @@ void clconfd_party_ask(struct clconfd_party *party, const char *op, json_t *args
 	for (unsigned int i = 0; i < party->count; i++) {
 		struct clconfd_call *call = &party->call[i];
 
-		if (party->away >> i & 1)
+		if ((party->away | ~nodes) >> i & 1)
 			continue;
 		clconfd_call_clear(call);
 		call->op = op;
@@ -113,6 +114,11 @@ void clconfd_party_ask(struct clconfd_party *party, const char *op, json_t *args
 	json_decref(args);
 	clconfd_call_run_each(clconfd_of(party->job), asked, count);
 	failed_leave_out(party);
+}
+
+void clconfd_party_ask(struct clconfd_party *party, const char *op, json_t *args)
+{
+	clconfd_party_ask_some(party, ~0ULL, op, args);
 }
 
 u64 clconfd_party_failed(const struct clconfd_party *party)
@@ -158,12 +164,16 @@ static bool is_itself(struct clconfd_call *call)
 
 void clconfd_party_ping(struct clconfd_party *party)
 {
-	clconfd_party_ask(party, "ping", json_object());
+	clconfd_party_ask(party, "ping", utf8_pack("{s:s}", "upload", party->id));
+	party->uploaded = 0;
 	for (unsigned int i = 0; i < party->count; i++) {
 		if (party->away >> i & 1 || !is_itself(&party->call[i]))
 			continue;
 		party->runs[i] = base_json_flag(party->call[i].result, "cmcld");
 		party->generation[i] = base_json_int(party->call[i].result, "generation");
+		if (base_json_int(party->call[i].result, "upload") ==
+		    (json_int_t)party->conf->checksum)
+			party->uploaded |= 1ULL << i;
 	}
 }
 

@@ -16,6 +16,7 @@
  * @self: the place of this node; @count if it has none
  * @runs: cmcld runs there
  * @generation: installed there; 0: none
+ * @uploaded: the nodes that have @conf as the upload @id
  * @optional: the nodes without which the change may go on
  * @away: those of @optional that have failed, and are not asked again; @reasons: why, by name
  * @obstacle: why a node that does not answer is needed, and what to do; or ""
@@ -30,7 +31,7 @@ struct clconfd_party {
 	struct clconfd_call call[CONF_NODES_MAX];
 	bool runs[CONF_NODES_MAX];
 	json_int_t generation[CONF_NODES_MAX];
-	u64 optional, away;
+	u64 uploaded, optional, away;
 	json_t *reasons;
 	char obstacle[CLCONFD_TEXT_MAX];
 };
@@ -42,7 +43,10 @@ void clconfd_party_close(struct clconfd_party *party);
 /* The same request to all nodes that are not away. @args: taken over */
 void clconfd_party_ask(struct clconfd_party *party, const char *op, json_t *args);
 
-/* Renews @runs and @generation. */
+/* The same to those in @nodes; the others keep the outcome of their last call. */
+void clconfd_party_ask_some(struct clconfd_party *party, u64 nodes, const char *op, json_t *args);
+
+/* Renews @runs, @generation and @uploaded. */
 void clconfd_party_ping(struct clconfd_party *party);
 
 /* The first ping. If the job's argument "members_suffice" is true, it also sets @optional. */

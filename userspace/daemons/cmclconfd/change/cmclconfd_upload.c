@@ -117,6 +117,17 @@ struct clconfd_upload *clconfd_upload_find(struct clconfd *daemon, struct ipc_re
 	return NULL;
 }
 
+json_t *clconfd_upload_checksum(struct clconfd *daemon, const char *id)
+{
+	struct clconfd_upload *upload = find(daemon, id);
+	struct conf_binary_head head;
+
+	if (!upload || conf_binary_head(&head, upload->data, upload->got, NULL))
+		return json_null();
+	upload->used_ns = base_clock_ns();
+	return json_integer((json_int_t)head.checksum);
+}
+
 bool clconfd_upload_take_copy(struct ipc_job *job, const char *id)
 {
 	struct clconfd_upload *upload = clconfd_upload_find(clconfd_of(job), job->request, id);

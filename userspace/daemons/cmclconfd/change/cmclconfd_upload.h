@@ -8,6 +8,8 @@
 /* A whole upload, or NULL after an error reply to @request. */
 struct clconfd_upload *clconfd_upload_find(struct clconfd *daemon, struct ipc_request *request,
 					   const char *id);
+/* The checksum of the whole upload @id, which is kept for longer then; or JSON's null. */
+json_t *clconfd_upload_checksum(struct clconfd *daemon, const char *id);
 void clconfd_upload_drop(struct clconfd_upload *upload);
 void clconfd_upload_forget(struct clconfd *daemon, const char *id);
 

@@ -2,6 +2,7 @@
 #include "cmclconfd_upkeep.h"
 #include "cmclconfd_certificate.h"
 #include "cmclconfd_kernels.h"
+#include "cmclconfd_peer.h"
 #include "cmclconfd_read.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_watch.h"
@@ -79,6 +80,7 @@ static void *run(void *arg)
 		clconfd_kernels_update(&kernels, "", base_clock_ns());
 		publish(&shared.kernel, json_deep_copy(kernels.finding));
 		clconfd_conf_sweep();
+		clconfd_call_sweep();
 		sleep(PERIOD_S);
 	}
 	return NULL;
