@@ -398,7 +398,8 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 
 	if (!code)
 		code = cmd_conf_call("check", utf8_pack(
-			"{s:s,s:b,s:b,s:o*}", "id", run->id, "returning", run->returning,
+			"{s:s,s:b,s:b,s:b,s:o*}", "id", run->id, "returning", run->returning,
+			"applying", run->applying,
 			"members_suffice", !run->all_nodes,
 			"changed_and", run->applying ? named(run->conf) : NULL), &result);
 	if (code)

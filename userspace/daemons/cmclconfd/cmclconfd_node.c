@@ -106,7 +106,7 @@ static void run_verify(struct ipc_job *job)
 	clconfd_twins(clconfd_of(job), conf, scope,
 		      json_is_true(json_object_get(job->args, "returning")), faults);
 	clconfd_shared_units(conf, scope, faults);
-	clconfd_inuse(clconfd_of(job), conf, scope, faults);
+	clconfd_inuse(clconfd_of(job), conf, scope, base_json_flag(job->args, "applying"), faults);
 	clconfd_key_warn(clconfd_of(job), faults);
 	clconfd_alert_warn(conf, faults);
 	clconfd_fence_verify(clconfd_of(job), conf, faults);

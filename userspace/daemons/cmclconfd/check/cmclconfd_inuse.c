@@ -37,7 +37,8 @@ struct question {
 
 struct inuse {
 	const struct conf *conf;
-	struct conf *old;		/* the installed one, or NULL */
+	const struct conf *old;		/* the installed one, or NULL */
+	bool applying;
 	const struct conf_node *self;
 	json_t *faults;
 	json_t *status;			/* of this node's cmcld, or NULL */
@@ -100,16 +101,26 @@ static u16 addresses_list(const struct conf *conf, const struct conf_package *pa
 	return count;
 }
 
+/* @package: of @conf, or NULL */
+static bool has_address(const struct conf *conf, const struct conf_package *package,
+			const struct conf_address *address)
+{
+	struct conf_address list[ADDRESSES_MAX];
+
+	for (u16 k = package ? addresses_list(conf, package, list) : 0; k--; )
+		if (conf_address_same(&list[k], address))
+			return true;
+	return false;
+}
+
 /* A node that is being added cannot tell what is new, and leaves this to the others. */
 static bool is_new(const struct inuse *inuse, const struct conf_address *address)
 {
 	const struct conf *old = inuse->old;
-	struct conf_address list[ADDRESSES_MAX];
 
 	for (u16 i = 0; old && i < old->package_count; i++)
-		for (u16 k = addresses_list(old, &old->package[i], list); k--; )
-			if (conf_address_same(&list[k], address))
-				return false;
+		if (has_address(old, &old->package[i], address))
+			return false;
 	return old || inuse->conf->cluster.generation == 1;
 }
 
@@ -136,10 +147,16 @@ static void questions_of_package(struct inuse *inuse, const struct conf_package 
 {
 	struct conf_address list[ADDRESSES_MAX];
 	u16 count = addresses_list(inuse->conf, package, list);
+	const struct conf_package *installed =
+		inuse->applying && inuse->old ? conf_package_by_name(inuse->old, package->name) :
+						NULL;
 
 	for (u16 i = 0; i < count && clconfd_runs_on(package, inuse->self); i++) {
-		struct question *question = question_add(inuse, &list[i], list[i].prefix_len);
+		struct question *question;
 
+		if (has_address(inuse->old, installed, &list[i]))
+			continue;
+		question = question_add(inuse, &list[i], list[i].prefix_len);
 		if (question)
 			question->package = package;
 	}
@@ -373,11 +390,12 @@ static void judge_all(struct inuse *inuse, const struct clconfd *daemon)
 }
 
 void clconfd_inuse(const struct clconfd *daemon, const struct conf *conf,
-		   const struct clconfd_scope *scope, json_t *faults)
+		   const struct clconfd_scope *scope, bool applying, json_t *faults)
 {
+	clconfd_conf_auto_t *old = clconfd_conf_installed(daemon);
 	struct inuse inuse = {
 		.conf = conf, .self = conf_node_by_name(conf, daemon->options.node),
-		.faults = faults, .fd = { -1, -1 },
+		.old = old, .applying = applying, .faults = faults, .fd = { -1, -1 },
 	};
 
 	if (inuse.self)
@@ -390,14 +408,12 @@ void clconfd_inuse(const struct clconfd *daemon, const struct conf *conf,
 		say(&inuse, false, "whether other hosts have the addresses of packages is not "
 		    "known: %s", strerror(-inuse.fd[0]));
 	ask_all(&inuse);
-	inuse.old = clconfd_store_conf(daemon);
 	judge_all(&inuse, daemon);
 out:
 	for (int i = 0; i < 2; i++)
 		if (inuse.fd[i] >= 0)
 			close(inuse.fd[i]);
 	json_decref(inuse.status);
-	free(inuse.old);
 	free(inuse.question);
 	free(inuse.own);
 }

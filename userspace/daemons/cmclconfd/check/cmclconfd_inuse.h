@@ -7,10 +7,12 @@
 
 /**
  * clconfd_inuse - ask the networks of this node for the addresses of its packages in @scope
+ * @applying: leave out the addresses that a package has in the installed configuration, too
+ *
  * Adds to @faults an error for a new address, and a warning for an installed one.  A node that
- * runs the package may have them.  Context: a job; takes 600 ms.
+ * runs the package may have them.  Context: a job; takes 600 ms if there is anything to ask.
  */
 void clconfd_inuse(const struct clconfd *daemon, const struct conf *conf,
-		   const struct clconfd_scope *scope, json_t *faults);
+		   const struct clconfd_scope *scope, bool applying, json_t *faults);
 
 #endif
