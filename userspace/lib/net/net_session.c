@@ -331,8 +331,11 @@ int net_session_path_state(struct net_sessions *sessions, u16 id, unsigned int p
 		session_link_drop(&peer->link[path], "the path was down");
 	peer->link[path].path_down = !up;
 	session_choose(peer);
-	if (up)
+	if (up) {
+		/* The failures of the time before say nothing about the next attempts. */
+		peer->link[path].backoff_ns = SESSION_BACKOFF_NS_MIN;
 		session_link_connect(&peer->link[path]);
+	}
 	return 0;
 }
 

@@ -18,6 +18,7 @@
 #define SESSION_VERSION		1
 #define SESSION_HEADER_MAX	1024
 #define SESSION_NONE		(-1)
+#define SESSION_BACKOFF_NS_MIN	(50 * BASE_NS_PER_MS)
 /* Periods of the pings without a frame after which a connection counts as broken. */
 #define SESSION_PINGS_MISSED		4
 #define SESSION_QUIET_PINGS_MISSED	3

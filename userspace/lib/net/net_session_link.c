@@ -6,7 +6,6 @@
 
 #include <stdlib.h>
 
-#define BACKOFF_NS_MIN	(50 * BASE_NS_PER_MS)
 #define BACKOFF_NS_MAX	(2 * BASE_NS_PER_S)
 
 bool session_is_connector(const struct session_peer *peer)
@@ -142,7 +141,7 @@ static void link_ready(struct session_link *link, const Tocsin__SessionHello *he
 			     (link->quiet ? SESSION_QUIET_PINGS_MISSED : SESSION_PINGS_MISSED));
 	link->suspect = false;
 	link->complained = false;
-	link->backoff_ns = BACKOFF_NS_MIN;
+	link->backoff_ns = SESSION_BACKOFF_NS_MIN;
 	peer->stats.connections++;
 	net_address_print(net_channel_peer(link->channel), where);
 	session_report(sessions, false, "node %s: connected on path %u (%s)", peer->name,
@@ -334,7 +333,7 @@ int session_link_init(struct session_peer *peer, unsigned int path)
 
 	link->peer = peer;
 	link->path = path;
-	link->backoff_ns = BACKOFF_NS_MIN;
+	link->backoff_ns = SESSION_BACKOFF_NS_MIN;
 	/* Only who connects retries, and only where both ends have an address. */
 	if (!session_is_connector(peer) || !peer->address[path].size ||
 	    !sessions->config.local[path].size)
