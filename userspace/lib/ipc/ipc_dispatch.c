@@ -54,16 +54,41 @@ static void request_free(struct ipc_request *request)
 	free(request);
 }
 
+struct printed {
+	char *text;
+	size_t used, room;
+};
+
+/* The room grows in small steps, because cmcld locks its memory. */
+static int print_piece(const char *piece, size_t size, void *arg)
+{
+	struct printed *printed = arg;
+
+	if (printed->used + size > printed->room) {
+		size_t room = printed->used + printed->used / 4 + size + 1024;
+		char *text = realloc(printed->text, room);
+
+		if (!text)
+			return -1;
+		printed->text = text;
+		printed->room = room;
+	}
+	memcpy(printed->text + printed->used, piece, size);
+	printed->used += size;
+	return 0;
+}
+
 /* The text begins at the second byte: send_pieces() needs the first. */
 static char *print_object(const json_t *object, size_t *size)
 {
-	char *text;
+	struct printed printed = { .used = 1 };
 
-	*size = json_dumpb(object, NULL, 0, JSON_COMPACT);
-	text = *size ? malloc(*size + 1) : NULL;
-	if (text)
-		json_dumpb(object, text + 1, *size, JSON_COMPACT);
-	return text;
+	if (json_dump_callback(object, print_piece, &printed, JSON_COMPACT)) {
+		free(printed.text);
+		return NULL;
+	}
+	*size = printed.used - 1;
+	return printed.text;
 }
 
 /* What does not fit into a frame; see ipc.h. */
