@@ -134,8 +134,7 @@ static void change_check(void *arg, const struct conf_change *change)
 	struct check *check = arg;
 	const char *why;
 
-	if (!change->at_start || strcmp(change->package ?: "", check->is->name) ||
-	    !strcmp(change->where, check->block))
+	if (!change->at_start || !strcmp(change->where, check->block))
 		return;
 	if (!change->old || !change->new)
 		base_str_print(check->block, sizeof(check->block), "%s, %s %s", change->where,
@@ -234,7 +233,7 @@ void cmd_added_check(const struct cmd_conf *run, const struct conf *base, const 
 		.is = conf_package_by_name(run->conf, name),
 	};
 
-	conf_diff(base, run->conf, change_check, &check);
+	conf_diff_file(base, run->conf, name, change_check, &check);
 	storage_check(&check);
 	for (u8 i = 0; i < check.is->service_count; i++)
 		if (service_obstacle(&check, i))

@@ -242,14 +242,30 @@ static void report_old(struct diff *diff, const struct record *old)
 	block->latest = old->pair;
 }
 
-static void compare_files(struct diff *diff)
+static bool files_same(const struct file *a, const struct file *b)
 {
+	for (u16 i = 1; a->count == b->count && i < a->count; i++) {
+		const struct conf_value *one = &a->record[i].value, *two = &b->record[i].value;
+
+		if (a->record[i].keyword != b->record[i].keyword || !same_value(one, two) ||
+		    !same_bytes(one->name, one->name_length, two->name, two->name_length))
+			return false;
+	}
+	return a->count == b->count;
+}
+
+/* Return: false if the files are the same. */
+static bool compare_files(struct diff *diff)
+{
+	if (files_same(&diff->old, &diff->new))
+		return false;
 	pair_all(diff);
 	for (u16 i = 1; !diff->additions && i < diff->old.count; i++)
 		report_old(diff, &diff->old.record[i]);
 	for (u16 i = 1; diff->additions && i < diff->new.count; i++)
 		if (!diff->new.record[i].pair)
 			report(diff, NULL, &diff->new.record[i], false);
+	return true;
 }
 
 /* ---- files ---- */
@@ -270,7 +286,7 @@ static void load_package(struct file *file, const struct conf *conf, const char 
 		conf_walk_package(conf, package, collect, file);
 }
 
-static void compare_file(struct diff *diff, const struct conf *old, const struct conf *new,
+static bool compare_file(struct diff *diff, const struct conf *old, const struct conf *new,
 			 const char *package)
 {
 	diff->package = package;
@@ -281,16 +297,7 @@ static void compare_file(struct diff *diff, const struct conf *old, const struct
 		load_cluster(&diff->old, old);
 		load_cluster(&diff->new, new);
 	}
-	compare_files(diff);
-}
-
-static void compare_all(struct diff *diff, const struct conf *old, const struct conf *new)
-{
-	const struct conf *listed = diff->additions ? new : old;
-
-	compare_file(diff, old, new, NULL);
-	for (u16 i = 0; i < listed->package_count; i++)
-		compare_file(diff, old, new, listed->package[i].name);
+	return compare_files(diff);
 }
 
 void conf_diff_file(const struct conf *old, const struct conf *new, const char *package,
@@ -307,9 +314,16 @@ u32 conf_diff(const struct conf *old, const struct conf *new,
 	      void (*visit)(void *arg, const struct conf_change *change), void *arg)
 {
 	struct diff diff = { .visit = visit, .arg = arg };
+	bool same[CONF_PACKAGES_MAX] = { };
 
-	compare_all(&diff, old, new);
+	compare_file(&diff, old, new, NULL);
+	for (u16 i = 0; i < old->package_count; i++)
+		if (!compare_file(&diff, old, new, old->package[i].name))
+			same[conf_package_by_name(new, old->package[i].name) - new->package] = true;
 	diff.additions = true;
-	compare_all(&diff, old, new);
+	compare_file(&diff, old, new, NULL);
+	for (u16 i = 0; i < new->package_count; i++)
+		if (!same[i])
+			compare_file(&diff, old, new, new->package[i].name);
 	return diff.count;
 }
