@@ -273,21 +273,34 @@ static void fetch_after_join(const struct clconfd *daemon)
 		json_decref(clconfd_incidents_fetch(daemon, conf));
 }
 
+/* A change of the configuration may remove a package, but gives the other nodes no new facts. */
+static void review_after_change(const struct clconfd *daemon)
+{
+	clconfd_conf_auto_t *conf = clconfd_cmcld_runs(daemon) ? clconfd_conf_installed(daemon) :
+								 NULL;
+
+	if (conf)
+		review(daemon, conf, false);
+}
+
 static void *follow(void *arg)
 {
 	const struct clconfd *daemon = arg;
 	unsigned int age_s = 0, due_s = 0;
-	u64 seen = 0;
+	u64 seen = 0, reviewed = 0;
 
 	for (;; sleep(1), age_s++) {
 		u64 spool = clconfd_watch_stamp(clconfd_run(daemon, SPOOL_NAME));
-		u64 stamp = spool + clconfd_watch_stamp(clconfd_etc(daemon, "cmclconfig"));
+		u64 installed = clconfd_watch_stamp(clconfd_etc(daemon, "cmclconfig"));
 
+		if (installed != reviewed && spool && spool == seen)
+			review_after_change(daemon);
+		reviewed = installed;
 		/* It waits a while for a quiet second, so that a takeover has the CPUs. */
-		if (stamp != seen) {
+		if (spool != seen) {
 			age_s = due_s > 1 ? 0 : age_s;
 			due_s = 1;
-			seen = stamp;
+			seen = spool;
 			if (age_s < 4) {
 				if (spool)
 					fetch_after_join(daemon);
