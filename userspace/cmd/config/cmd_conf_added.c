@@ -116,7 +116,7 @@ static const char *obstacle_of(const struct check *check, const struct conf_chan
 		return change->moved ? "moving this line needs a restart" :
 				       "changing this line needs a restart";
 	if (!strcmp(keyword, "monitored_subnet"))
-		return subnet_is_up(check, change->new) ? NULL :
+		return !check->node || subnet_is_up(check, change->new) ? NULL :
 		       "this subnet is not up where the package runs";
 	if (!strcmp(keyword, "service_name") || !strcmp(keyword, "ip_subnet") ||
 	    !strcmp(keyword, "ip_address") ||

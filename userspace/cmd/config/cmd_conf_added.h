@@ -7,7 +7,7 @@
 
 /**
  * cmd_added_check - compare the package @name in @base with that in @run->conf
- * @node: the status of the node on which it runs
+ * @node: the status of the node on which it runs; NULL: its subnets count as up
  * @faults: a list that gets a text for each line that needs a restart
  */
 void cmd_added_check(const struct cmd_conf *run, const struct conf *base, const char *name,

@@ -238,12 +238,14 @@ static int install_all(struct cmd_conf *run, struct cmd_changes *changes)
 	return install(run, changes, true);
 }
 
-static bool deletes_any(const struct cmd_conf *run)
+static int deleted_list(const struct cmd_conf *run, char *list[CONF_PACKAGES_MAX])
 {
+	int count = 0;
+
 	for (u16 i = 0; run->old && i < run->old->package_count; i++)
 		if (!conf_package_by_name(run->conf, run->old->package[i].name))
-			return true;
-	return false;
+			list[count++] = run->old->package[i].name;
+	return count;
 }
 
 /* @instance: NULL for a failover package */
@@ -264,8 +266,11 @@ static int discard(const char *member, const json_t *package, const json_t *inst
  */
 static int untried_discard(const struct cmd_conf *run)
 {
-	const char *member = run->running && deletes_any(run) ? cluster_member() : NULL;
-	json_auto_t *status = member ? cluster_ask(member, "status", NULL) : NULL;
+	char *list[CONF_PACKAGES_MAX];
+	int count = deleted_list(run, list);
+	const char *member = run->running && count ? cluster_member() : NULL;
+	json_auto_t *status = !member ? NULL :
+			      cluster_ask(member, "status", cluster_only_these(list, count));
 	const json_t *package, *instance;
 	int code = CMD_OK;
 	size_t i, k;

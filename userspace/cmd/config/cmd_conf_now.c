@@ -130,7 +130,7 @@ static int package_follow(const struct conf *conf, const json_t *entry)
 	u64 placed_ns = 0, heard_ns = 0, proved_ns = 0;
 
 	do {
-		json_auto_t *status = cmd_online_status();
+		json_auto_t *status = cmd_online_status(cluster_only(name));
 		json_auto_t *places = cmd_online_places(status, name);
 		bool placed = may_run(places);
 		enum result result = !status ? SILENT : placed ? places_amend(conf, entry, places) :
@@ -176,7 +176,7 @@ static void package_take_back(const struct conf *failed, const struct conf *form
 			      const json_t *entry)
 {
 	const char *name = base_json_text(entry, "name"), *node;
-	json_auto_t *status = cmd_online_status();
+	json_auto_t *status = cmd_online_status(cluster_only(name));
 	json_auto_t *places = cmd_online_places(status, name);
 	json_t *state;
 

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #include <base/base_json.h>
+#include <conf/conf_binary.h>
 #include <conf/conf_outline.h>
 
 struct place {
@@ -23,11 +24,29 @@ u32 cmd_online_digest(const struct conf *conf, const char *name, const char *nod
 						     room));
 }
 
-json_t *cmd_online_status(void)
+static int stored_make(struct cmd_conf *run)
 {
+	const char *why = "it is too large for the memory, or for cmclconfig";
+	char *bytes = malloc(CONF_BINARY_MAX);
+	int length = bytes ? conf_encode(run->conf, bytes, CONF_BINARY_MAX) : -1;
+	bool made;
+
+	run->stored = malloc(sizeof(*run->stored));
+	made = length > 0 && run->stored && !conf_decode(run->stored, bytes, (size_t)length, &why);
+	free(bytes);
+	if (made)
+		return CMD_OK;
+	free(run->stored);
+	run->stored = NULL;
+	return cmd_error("the configuration cannot be stored: %s", why);
+}
+
+json_t *cmd_online_status(json_t *only)
+{
+	json_auto_t *args = only;
 	const char *member = cluster_member();
 
-	return member ? cluster_ask(member, "status", NULL) : NULL;
+	return member ? cluster_ask(member, "status", json_incref(args)) : NULL;
 }
 
 json_t *cmd_online_places(const json_t *status, const char *name)
@@ -166,17 +185,19 @@ static int plan_print(const struct cmd_conf *run, const json_t *plan, const json
 	return CMD_OK;
 }
 
-int cmd_online_plan(const struct cmd_conf *run, const struct cmd_changes *changes, json_t *plan)
+int cmd_online_plan(struct cmd_conf *run, const struct cmd_changes *changes, json_t *plan)
 {
 	json_auto_t *status = NULL, *faults = json_array();
 
+	if (stored_make(run))
+		return CMD_FAILED;
 	for (char **name = run->named; name && *name; name++)
 		if (!conf_package_by_name(run->conf, *name))
 			return cmd_error("package %s is not configured; package files need -P",
 					 *name);
 	if (!run->old || !run->running)
 		return CMD_OK;
-	status = cmd_online_status();
+	status = cmd_online_status(NULL);
 	if (!status)
 		return cmd_error("nothing was changed: no member says which packages run; leave "
 				 "out --now");
@@ -192,18 +213,26 @@ int cmd_online_plan(const struct cmd_conf *run, const struct cmd_changes *change
 	return plan_print(run, plan, faults);
 }
 
-void cmd_online_advise(const struct cmd_conf *run, const json_t *names)
+/* The nodes and the history are asked only if this change by itself could be made online. */
+static bool can_go_online(struct cmd_conf *run, const char *name)
 {
-	json_auto_t *status = cmd_online_status();
+	json_auto_t *faults = json_array(), *status = NULL, *from = NULL;
+
+	cmd_added_check(run, run->old, name, NULL, faults);
+	if (json_array_size(faults) || (!run->stored && stored_make(run)))
+		return false;
+	status = cmd_online_status(cluster_only(name));
+	from = package_check(run, status, name, faults);
+	return json_object_size(from) && !json_array_size(faults);
+}
+
+void cmd_online_advise(struct cmd_conf *run, const json_t *names)
+{
 	const json_t *name;
 	size_t i;
 
-	json_array_foreach(names, i, name) {
-		json_auto_t *faults = json_array();
-		json_auto_t *from = package_check(run, status, json_string_value(name), faults);
-
-		if (json_object_size(from) && !json_array_size(faults))
+	json_array_foreach(names, i, name)
+		if (can_go_online(run, json_string_value(name)))
 			printf("to do that without a restart, run cmapplyconf --now %s\n",
 			       json_string_value(name));
-	}
 }

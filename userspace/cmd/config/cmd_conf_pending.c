@@ -8,7 +8,6 @@
 
 #include <stdlib.h>
 #include <base/base_json.h>
-#include <conf/conf_binary.h>
 
 static void words_print(const json_t *words, const char *between)
 {
@@ -88,22 +87,26 @@ static bool any_waits(const struct cmd_changes *changes)
 	return false;
 }
 
-static int stored_make(struct cmd_conf *run)
+/* A package that is named but unchanged counts, so the command can be repeated. */
+static int concerned_list(const struct cmd_conf *run, const struct cmd_changes *changes,
+			  char *list[CONF_PACKAGES_MAX])
 {
-	const char *why = "it is too large for the memory, or for cmclconfig";
-	char *bytes = malloc(CONF_BINARY_MAX);
-	int length = bytes ? conf_encode(run->conf, bytes, CONF_BINARY_MAX) : -1;
-	bool made;
+	int count = 0;
 
-	run->stored = malloc(sizeof(*run->stored));
-	made = length > 0 && run->stored && !conf_decode(run->stored, bytes, (size_t)length, &why);
-	free(bytes);
-	return made ? CMD_OK : cmd_error("the configuration cannot be stored: %s", why);
+	for (u16 i = 0; i < run->conf->package_count; i++) {
+		struct conf_package *own = &run->conf->package[i];
+
+		if (own->place.line || json_object_get(changes->packages, own->name))
+			list[count++] = own->name;
+	}
+	return count;
 }
 
 int cmd_pending_show(struct cmd_conf *run, const struct cmd_changes *changes, json_t *names)
 {
 	json_auto_t *status = NULL;
+	char *list[CONF_PACKAGES_MAX];
+	int count = concerned_list(run, changes, list);
 	const char *member;
 
 	if (run->running && changes->auto_run)
@@ -111,36 +114,32 @@ int cmd_pending_show(struct cmd_conf *run, const struct cmd_changes *changes, js
 	if (run->taking_back)
 		return CMD_OK;
 	if (run->now)
-		return stored_make(run) ?: cmd_online_plan(run, changes, names);
+		return cmd_online_plan(run, changes, names);
 	if (!run->old || !run->running || (!run->restart && !any_waits(changes)))
 		return CMD_OK;
 	member = cluster_member();
 	if (run->restart && member && strcmp(member, cluster_self()))
 		return cmd_error("nothing was changed: --restart works only on a member; run the "
 				 "command on %s", member);
-	status = member ? cluster_ask(member, "status", NULL) : NULL;
+	status = member ? cluster_ask(member, "status", cluster_only_these(list, count)) : NULL;
 	if (!status && run->restart)
 		return cmd_error("nothing was changed: no member says which packages run; leave "
 				 "out --restart");
 	if (!status)
 		puts("no member says which packages run; those that do need a restart");
-	for (u16 i = 0; i < run->conf->package_count; i++) {
-		const struct conf_package *own = &run->conf->package[i];
-		const json_t *keywords = json_object_get(changes->packages, own->name), *package;
+	for (int i = 0; i < count; i++) {
+		json_t *keywords = json_object_get(changes->packages, list[i]);
+		json_t *package = base_json_named(json_object_get(status, "packages"), list[i]);
 
-		/* A package that is named but unchanged counts, so the command can be repeated. */
-		if (!keywords && !own->place.line)
-			continue;
-		package = base_json_named(json_object_get(status, "packages"), own->name);
 		if (package && package_show(run, package, keywords))
-			json_array_append_new(names, utf8_string(own->name));
+			json_array_append_new(names, utf8_string(list[i]));
 	}
 	if (run->restart && !json_array_size(names))
 		puts("no package is restarted");
-	return json_array_size(names) && !run->restart ? stored_make(run) : CMD_OK;
+	return CMD_OK;
 }
 
-int cmd_pending_finish(const struct cmd_conf *run, const json_t *names)
+int cmd_pending_finish(struct cmd_conf *run, const json_t *names)
 {
 	const struct conf *conf = run->installed || run->preview ? run->conf : run->old;
 	/* A preview would check the installed definitions, which are to be replaced. */

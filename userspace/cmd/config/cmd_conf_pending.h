@@ -13,6 +13,6 @@
 int cmd_pending_show(struct cmd_conf *run, const struct cmd_changes *changes, json_t *names);
 
 /* After the change: restart them, or say how to. Return: CMD_OK or CMD_FAILED. */
-int cmd_pending_finish(const struct cmd_conf *run, const json_t *names);
+int cmd_pending_finish(struct cmd_conf *run, const json_t *names);
 
 #endif
