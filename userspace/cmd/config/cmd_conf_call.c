@@ -11,11 +11,11 @@
 #include <conf/conf_address.h>
 #include <conf/conf_binary.h>
 #include <installed/installed_conf.h>
+#include <installed/installed_upload.h>
 #include <ipc/ipc.h>
 
 /* Longer than cmclconfd waits for a node that validates its scripts. */
 #define SILENCE_NS	(700 * BASE_NS_PER_S)
-#define CHUNK		(256 * 1024)
 
 static void show_progress(void *arg, json_t *progress)
 {
@@ -88,33 +88,28 @@ json_t *cmd_conf_node(const struct conf_node *node)
 	return utf8_pack("{s:s,s:o}", "name", node->name, "addresses", addresses);
 }
 
-static int upload(struct cmd_conf *run, const u8 *data, size_t size, char *hex)
-{
-	for (size_t offset = 0; offset < size; offset += CHUNK) {
-		size_t bytes = size - offset < CHUNK ? size - offset : CHUNK;
-		json_t *result = NULL;
-		int code;
-
-		base_hex_write(hex, data + offset, bytes);
-		code = cmd_conf_call("stage", utf8_pack("{s:s,s:I,s:I,s:s}", "id", run->id,
-							"size", (json_int_t)size, "offset",
-							(json_int_t)offset, "data", hex), &result);
-		json_decref(result);
-		if (code)
-			return code;
-	}
-	return CMD_OK;
-}
-
-/* Has cmclconfd still got these bytes, from the check? */
-static bool is_uploaded(const struct cmd_conf *run, const u8 *data, size_t size)
+/* Sends what cmclconfd lacks: nothing after the check, else what differs from the installed one. */
+static int upload(const struct cmd_conf *run, const struct installed_bytes *conf)
 {
 	json_auto_t *state = cluster_answer(NULL, "cmclconfd", "ping",
 					    utf8_pack("{s:s}", "upload", run->id), SILENCE_NS);
-	struct conf_binary_head head;
+	struct installed_bytes base;
+	size_t offset = 0;
+	int code = CMD_OK;
+	json_t *args;
 
-	return !conf_binary_head(&head, data, size, NULL) &&
-	       base_json_int(state, "upload") == (json_int_t)head.checksum;
+	if ((u64)base_json_int(state, "upload") == conf->checksum)
+		return CMD_OK;
+	base = installed_upload_base(cmd_path(CMD_ETC, "cmclconfig"));
+	if ((u64)base_json_int(state, "checksum") != base.checksum)
+		base.size = 0;
+	while (!code && (args = installed_upload_piece(run->id, conf, &base, &offset))) {
+		json_auto_t *result = NULL;
+
+		code = cmd_conf_call("stage", args, &result);
+	}
+	free((void *)base.data);
+	return code;
 }
 
 void cmd_conf_id_renew(struct cmd_conf *run)
@@ -128,15 +123,16 @@ void cmd_conf_id_renew(struct cmd_conf *run)
 int cmd_conf_upload(struct cmd_conf *run)
 {
 	u8 *data = malloc(CONF_BINARY_MAX);
-	char *hex = malloc(2 * CHUNK + 1);
-	int size = data && hex ? conf_encode(run->conf, data, CONF_BINARY_MAX) : -ENOMEM;
-	int code = CMD_OK;
+	int size = data ? conf_encode(run->conf, data, CONF_BINARY_MAX) : -ENOMEM;
+	struct conf_binary_head head;
+	int code;
 
-	if (size < 0)
+	if (size < 0) {
 		code = cmd_error("the configuration: %s", strerror(-size));
-	else if (!is_uploaded(run, data, (size_t)size))
-		code = upload(run, data, (size_t)size, hex);
-	free(hex);
+	} else {
+		conf_binary_head(&head, data, (size_t)size, NULL);
+		code = upload(run, &(struct installed_bytes){ data, (size_t)size, head.checksum });
+	}
 	free(data);
 	return code;
 }

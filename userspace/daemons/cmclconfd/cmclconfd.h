@@ -13,13 +13,14 @@
 
 #include <base/base_log.h>
 #include <conf/conf_binary.h>
+#include <installed/installed_upload.h>
 #include <ipc/ipc_job.h>
 #include <net/net_call.h>
 
 #define CLCONFD_TEXT_MAX	512
 #define CLCONFD_ID_MAX		40
 #define CLCONFD_SHA256_HEX	64
-#define CLCONFD_CHUNK		(256 * 1024)
+#define CLCONFD_CHUNK		INSTALLED_CHUNK
 
 /**
  * struct clconfd_options - fixed from start to end, read by all threads

@@ -58,8 +58,7 @@ static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 	json_object_set_new(state, "detached", clconfd_detached_here(arg) ?: json_null());
 	json_object_set_new(state, "installed", utf8_string(clconfd_installed_version()));
 	if (json_object_get(args, "upload"))
-		json_object_set_new(state, "upload",
-				    clconfd_upload_checksum(arg, base_json_text(args, "upload")));
+		clconfd_upload_tell(arg, base_json_text(args, "upload"), state);
 	ipc_reply_result(request, state);
 }
 

@@ -10,6 +10,7 @@
 
 #define CONF_BINARY_PATH	"/etc/tocsin/cmclconfig"
 #define CONF_BINARY_VERSION	1
+#define CONF_BINARY_HEAD_SIZE	48
 /* No binary configuration is larger: buffers of this size always suffice. */
 #define CONF_BINARY_MAX		(8U << 20)
 

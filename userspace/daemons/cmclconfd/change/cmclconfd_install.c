@@ -27,25 +27,30 @@ static json_t *with_origin(const struct clconfd_party *party, const json_t *orig
 	return utf8_pack("{s:s,s:o*}", "id", party->id, "origin", json_deep_copy(origin));
 }
 
-/* Sends the bytes to every node that is still good and lacks them, piece by piece. */
-static void send_pieces(struct clconfd_party *party)
+static void pieces_send(struct clconfd_party *party, u64 nodes, const struct installed_bytes *base)
 {
-	const struct ipc_job *job = party->job;
-	u64 lacking = ~(party->uploaded | party->away) & ~0ULL >> (64 - party->count);
-	char *hex = lacking ? malloc(2 * CLCONFD_CHUNK + 1) : NULL;
+	const struct installed_bytes conf = { .data = party->job->data, .size = party->job->size };
+	size_t offset = 0;
+	json_t *args;
 
-	for (size_t offset = 0; hex && offset < job->size; offset += CLCONFD_CHUNK) {
-		size_t bytes = job->size - offset < CLCONFD_CHUNK ? job->size - offset :
-			       CLCONFD_CHUNK;
-		json_t *args;
+	while (nodes && (args = installed_upload_piece(party->id, &conf, base, &offset)))
+		clconfd_party_ask_some(party, nodes, "stage", args);
+}
 
-		base_hex_write(hex, job->data + offset, bytes);
-		args = utf8_pack("{s:s,s:I,s:I,s:s}", "id", party->id, "size",
-				 (json_int_t)job->size, "offset", (json_int_t)offset,
-				 "data", hex);
-		clconfd_party_ask_some(party, lacking, "stage", args);
-	}
-	free(hex);
+/* Sends each node that is still good what it lacks of the configuration. */
+static void upload(struct clconfd_party *party)
+{
+	u64 lacking = ~(party->uploaded | party->away) & ~0ULL >> (64 - party->count), alike = 0;
+	struct installed_bytes base;
+
+	if (!lacking)
+		return;
+	base = installed_upload_base(clconfd_etc(clconfd_of(party->job), "cmclconfig"));
+	for (unsigned int i = 0; i < party->count; i++)
+		alike |= (u64)(base.size && party->checksum[i] == base.checksum) << i;
+	pieces_send(party, lacking & alike, &base);
+	pieces_send(party, lacking & ~alike, &(struct installed_bytes){ });
+	free((void *)base.data);
 }
 
 /* ---- check ---- */
@@ -77,7 +82,7 @@ void clconfd_install_check(struct ipc_job *job)
 	ipc_job_progress(job, "asking %u nodes", party->count);
 	clconfd_party_gather(party);
 	if (!clconfd_party_failed(party)) {
-		send_pieces(party);
+		upload(party);
 		args = utf8_pack("{s:s}", "version", TOCSIN_VERSION);
 		json_object_update_missing(args, job->args);
 		clconfd_party_ask(party, "verify", args);
@@ -383,7 +388,7 @@ static bool agree(struct clconfd_party *party, struct clconfd_handover **handove
 	clconfd_party_gather(party);
 	if (!may_run_now(party, false) || !qs_answers(party))
 		return false;
-	send_pieces(party);
+	upload(party);
 	if (clconfd_party_passed(party) && lun_is_shared(party, &formatted)) {
 		if (prepare(party, handover))
 			return true;

@@ -171,6 +171,7 @@ void clconfd_party_ping(struct clconfd_party *party)
 			continue;
 		party->runs[i] = base_json_flag(party->call[i].result, "cmcld");
 		party->generation[i] = base_json_int(party->call[i].result, "generation");
+		party->checksum[i] = (u64)base_json_int(party->call[i].result, "checksum");
 		if (base_json_int(party->call[i].result, "upload") ==
 		    (json_int_t)party->conf->checksum)
 			party->uploaded |= 1ULL << i;

@@ -15,7 +15,7 @@
  * @retimes: the step changes the times on which takeovers rely
  * @self: the place of this node; @count if it has none
  * @runs: cmcld runs there
- * @generation: installed there; 0: none
+ * @generation, @checksum: of what is installed there; 0: none, or it does not tell
  * @uploaded: the nodes that have @conf as the upload @id
  * @optional: the nodes without which the change may go on
  * @away: those of @optional that have failed, and are not asked again; @reasons: why, by name
@@ -31,6 +31,7 @@ struct clconfd_party {
 	struct clconfd_call call[CONF_NODES_MAX];
 	bool runs[CONF_NODES_MAX];
 	json_int_t generation[CONF_NODES_MAX];
+	u64 checksum[CONF_NODES_MAX];
 	u64 uploaded, optional, away;
 	json_t *reasons;
 	char obstacle[CLCONFD_TEXT_MAX];
@@ -46,7 +47,7 @@ void clconfd_party_ask(struct clconfd_party *party, const char *op, json_t *args
 /* The same to those in @nodes; the others keep the outcome of their last call. */
 void clconfd_party_ask_some(struct clconfd_party *party, u64 nodes, const char *op, json_t *args);
 
-/* Renews @runs, @generation and @uploaded. */
+/* Renews @runs, @generation, @checksum and @uploaded. */
 void clconfd_party_ping(struct clconfd_party *party);
 
 /* The first ping. If the job's argument "members_suffice" is true, it also sets @optional. */

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_upload.h"
+#include "cmclconfd_store.h"
 
 #include <stdlib.h>
 
@@ -77,6 +78,24 @@ static struct clconfd_upload *begin(struct clconfd *daemon, struct ipc_request *
 	return upload->data ? upload : NULL;
 }
 
+/* Appends a part of the installed configuration. Return: false if that has no such part. */
+static bool copy_take(struct clconfd *daemon, struct clconfd_upload *upload, json_t *copy)
+{
+	struct installed_bytes base = installed_upload_base(clconfd_etc(daemon, "cmclconfig"));
+	json_int_t checksum, from, length;
+	bool fits = base.size && !json_unpack(copy, "[I,I,I]", &checksum, &from, &length) &&
+		    (u64)checksum == base.checksum && (u64)from <= base.size &&
+		    (u64)length <= base.size - (u64)from &&
+		    (u64)length <= upload->size - upload->got;
+
+	if (fits) {
+		memcpy(upload->data + upload->got, (const u8 *)base.data + from, (size_t)length);
+		upload->got += (size_t)length;
+	}
+	free((void *)base.data);
+	return fits;
+}
+
 void clconfd_upload_take(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct clconfd *daemon = arg;
@@ -100,6 +119,12 @@ void clconfd_upload_take(struct ipc_request *request, json_t *args, void *arg)
 	}
 	upload->got += bytes;
 	upload->used_ns = base_clock_ns();
+	if (json_object_get(args, "copy") &&
+	    !copy_take(daemon, upload, json_object_get(args, "copy"))) {
+		ipc_reply_error(request, ESTALE, "someone else changed the configuration; run the "
+				"command again");
+		return;
+	}
 	ipc_reply_result(request, utf8_pack("{s:I}", "got", (json_int_t)upload->got));
 }
 
@@ -117,15 +142,18 @@ struct clconfd_upload *clconfd_upload_find(struct clconfd *daemon, struct ipc_re
 	return NULL;
 }
 
-json_t *clconfd_upload_checksum(struct clconfd *daemon, const char *id)
+void clconfd_upload_tell(struct clconfd *daemon, const char *id, json_t *state)
 {
 	struct clconfd_upload *upload = find(daemon, id);
 	struct conf_binary_head head;
+	const char *reason;
 
-	if (!upload || conf_binary_head(&head, upload->data, upload->got, NULL))
-		return json_null();
-	upload->used_ns = base_clock_ns();
-	return json_integer((json_int_t)head.checksum);
+	if (upload && !conf_binary_head(&head, upload->data, upload->got, NULL)) {
+		upload->used_ns = base_clock_ns();
+		json_object_set_new(state, "upload", json_integer((json_int_t)head.checksum));
+	} else if (clconfd_store_current(daemon, NULL, &head, &reason) >= 0) {
+		json_object_set_new(state, "checksum", json_integer((json_int_t)head.checksum));
+	}
 }
 
 bool clconfd_upload_take_copy(struct ipc_job *job, const char *id)

@@ -20,7 +20,7 @@
 #include <conf/keyword/conf_confine.h>
 #include <conf/keyword/conf_store.h>
 
-#define HEAD_SIZE	48
+#define HEAD_SIZE	CONF_BINARY_HEAD_SIZE
 #define RECORD_HEAD	4
 #define OLDEST_VERSION	1	/* CONF_BINARY_VERSION - 1 once there are two */
 
