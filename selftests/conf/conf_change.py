@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """cmdeleteconf and cmkeygen -r, while no real cmcld runs."""
 import contextlib
+import errno
 import glob
 import json
 import os
@@ -16,6 +17,13 @@ def keys(node):
     """Its key files, by name."""
     return {os.path.basename(path): pathlib.Path(path).read_text(encoding="ascii")
             for path in glob.glob(node.path("key*"))}
+
+
+def counter(node, protocol, name):
+    """Of the node's network, since it exists."""
+    rows = [line.split() for file in ("snmp", "netstat") for line in pathlib.Path(
+        f"/proc/{node.space.holder.pid}/net/{file}").read_text(encoding="ascii").splitlines()]
+    return int(dict(zip(*(row for row in rows if row[0] == f"{protocol}:")))[name])
 
 
 class IdleCmcld(socketserver.StreamRequestHandler):
@@ -54,6 +62,42 @@ class Changes:
         self.settled(self.n2.digest())
         assert "packages: 1" in self.good(self.n3, "cmcheckconf", "-v", "-P", self.file("b", kept))
         assert "nothing to change" in self.good(self.n3, "cmapplyconf", "-P", self.file("b", kept))
+
+    def test_one_connection(self):
+        """a change opens one connection to each node, and sends only what differs"""
+        def counts():
+            return (counter(self.n2, "Tcp", "PassiveOpens"), counter(self.n2, "Tcp", "ActiveOpens"),
+                    counter(self.n2, "IpExt", "InOctets"))
+
+        def change(number):
+            before = counts()
+            self.good(self.n1, "cmapplyconf", "-f", "--set", f"priority={number}", "a")
+            return [now - then for then, now in zip(before, counts())]
+
+        pevs = "".join(f"pev_v{i} {'x' * 1000}\n" for i in range(60))
+        large = pathlib.Path(self.package("b")).read_text(encoding="ascii") + pevs
+        self.good(self.n1, "cmapplyconf", "-f", "-C", self.cluster(), "-P", self.package("a"),
+                  "-P", self.file("large", large))
+        # On a busy host a connection may be replaced, and the history may still be fetched.
+        accepted, opened, received = map(min, zip(*map(change, range(1, 6))))
+        assert (accepted, opened) == (1, 0) and received < len(large), (accepted, opened, received)
+        self.settled(self.n1.digest())
+
+    def test_piece_of_another_base(self):
+        """a piece cannot copy from another configuration, nor from beyond the installed one"""
+        self.created()
+        checksum = self.ask(self.n2, "ping", {"upload": "x"})["result"]["checksum"]
+        size = os.path.getsize(self.n2.path("cmclconfig"))
+
+        def stage(*copy):
+            return self.ask(self.n2, "stage",
+                            {"id": "x", "size": size, "offset": 0, "data": "", "copy": copy})
+
+        for copy in ((checksum ^ 1, 0, size), (checksum, 1, size), (checksum, -1, 1),
+                     (checksum, 0, -1), (checksum, 0)):
+            assert stage(*copy).get("code") == errno.ESTALE, copy
+        assert stage(checksum, 0, size)["result"]["got"] == size
+        assert self.ask(self.n2, "ping", {"upload": "x"})["result"]["upload"] == checksum
 
     def test_delete_cluster(self):
         """cmdeleteconf deletes a halted cluster, and finishes an interrupted deletion"""

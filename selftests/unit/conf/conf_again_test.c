@@ -122,7 +122,7 @@ static void apply_again(const struct conf *installed, struct conf_case *run)
 {
 	int length = conf_print_cluster(installed, text, sizeof(text));
 
-	*run->conf = *installed;
+	conf_copy(run->conf, installed);
 	memset(run->report, 0, sizeof(*run->report));
 	assert_true(length > 0);
 	conf_parse_cluster(run->conf, text, (size_t)length, 0, run->report);
@@ -249,6 +249,22 @@ static void test_texts_change_places(void **unused)
 	case_free(run);
 }
 
+/* The index of names is from the last check; cmdeleteconf removes packages before the next. */
+static void test_names_after_a_removal(void **unused)
+{
+	struct conf_case *run = two_nodes();
+	struct conf *conf = run->conf;
+
+	for (char name[] = "a"; *name <= 'c'; (*name)++)
+		parse_long(run, name, 0);
+	conf_check(conf, run->report);
+	assert_ptr_equal(conf_package_by_name(conf, "b"), &conf->package[1]);
+	conf->package[1] = conf->package[--conf->package_count];
+	assert_null(conf_package_by_name(conf, "b"));
+	assert_ptr_equal(conf_package_by_name(conf, "c"), &conf->package[1]);
+	case_free(run);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -257,6 +273,7 @@ int main(void)
 		cmocka_unit_test(test_many_packages),
 		cmocka_unit_test(test_total_is_one_error),
 		cmocka_unit_test(test_texts_change_places),
+		cmocka_unit_test(test_names_after_a_removal),
 	};
 
 	return cmocka_run_group_tests_name("applied again", tests, NULL, NULL);

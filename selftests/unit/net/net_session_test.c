@@ -3,6 +3,7 @@
  * Sessions between two nodes over loopback, through proxies that break, delay
  * and swallow: what arrives is a prefix of what was sent, between two resets.
  */
+#include "net_session_internal.h"
 #include "net_session_pair.h"
 
 /* Patient: on a busy machine nothing moves only because it was slow. */
@@ -252,6 +253,7 @@ static void path_up_connects_at_once(void **state)
 	run_for(3 * BASE_NS_PER_S);
 	proxy_refuse(&proxy[0], false);
 	net_session_path_state(node[0].sessions, 2, 0, true);
+	assert_in_range(node[0].sessions->peers->link[0].backoff_ns, 1, 2 * SESSION_BACKOFF_NS_MIN);
 	{
 		u64 start = base_clock_ns();
 
