@@ -24,12 +24,13 @@ static size_t transfer(size_t size, size_t base_size)
 	json_t *piece;
 
 	while ((piece = installed_upload_piece("id", &conf, &base, &offset))) {
-		size_t bytes = strlen(base_json_text(piece, "data")) / 2;
+		const char *hex = base_json_text(piece, "data");
+		size_t bytes = strlen(hex) / 2;
 		json_int_t checksum = 2, from = 0, length = 0;
 
 		assert_int_equal(base_json_int(piece, "offset"), used);
 		assert_in_range(bytes, 0, INSTALLED_CHUNK);
-		assert_int_equal(base_hex_read(base_json_text(piece, "data"), got + used, bytes), 0);
+		assert_int_equal(base_hex_read(hex, got + used, bytes), 0);
 		json_unpack(piece, "{s:[I,I,I]}", "copy", &checksum, &from, &length);
 		assert_true(checksum == 2 && (size_t)(from + length) <= base_size);
 		memcpy(got + used + bytes, old + from, (size_t)length);
@@ -86,7 +87,8 @@ static void same_bytes_are_decoded_once(void **state)
 
 	/* Other configurations come and go while the first is in use. */
 	for (u64 generation = 1; generation < 6; generation++) {
-		clconfd_conf_auto_t *next = clconfd_conf_decode(new, encode(generation, new), &reason);
+		size_t length = encode(generation, new);
+		clconfd_conf_auto_t *next = clconfd_conf_decode(new, length, &reason);
 
 		assert_int_equal(next->cluster.generation, generation);
 		assert_int_equal(next == first, generation == 1);

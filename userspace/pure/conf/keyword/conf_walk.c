@@ -136,8 +136,8 @@ static int walk_scope(struct walk *walk, enum conf_file_type type, enum conf_sco
 	int err = 0;
 
 	for (size_t i = 0; i < count && !err; i++)
-		if (table[i].scope == scope &&
-		    (!(table[i].flags & CONF_ITEM) || walk->has_item[table[i].tag] || walk->as_text))
+		if (table[i].scope == scope && (walk->as_text || !(table[i].flags & CONF_ITEM) ||
+						walk->has_item[table[i].tag]))
 			err = walk_keyword(walk, &table[i], base);
 	return err;
 }
