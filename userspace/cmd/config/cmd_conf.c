@@ -183,7 +183,6 @@ static int begin_installed(struct cmd_conf *run)
 
 static int begin(struct cmd_conf *run)
 {
-	u8 id[16];
 	int code = begin_installed(run);
 
 	if (code)
@@ -194,14 +193,14 @@ static int begin(struct cmd_conf *run)
 				 "cmgetconf --history shows the changes",
 				 (unsigned long long)run->before,
 				 (unsigned long long)run->expected);
-	base_random(id, sizeof(id));
-	base_hex_write(run->id, id, sizeof(id));
+	if (!*run->id)
+		cmd_conf_id_renew(run);
 	run->conf = malloc(sizeof(*run->conf));
 	run->report = calloc(1, sizeof(*run->report));
 	if (!run->conf || !run->report)
 		return cmd_error("out of memory");
 	if (run->old)
-		*run->conf = *run->old;
+		conf_copy(run->conf, run->old);
 	else if (run->cluster_file)
 		conf_init(run->conf);
 	else if (run->tape_file)
@@ -399,7 +398,8 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 
 	if (!code)
 		code = cmd_conf_call("check", utf8_pack(
-			"{s:s,s:b,s:b,s:o*}", "id", run->id, "returning", run->returning,
+			"{s:s,s:b,s:b,s:b,s:o*}", "id", run->id, "returning", run->returning,
+			"applying", run->applying,
 			"members_suffice", !run->all_nodes,
 			"changed_and", run->applying ? named(run->conf) : NULL), &result);
 	if (code)

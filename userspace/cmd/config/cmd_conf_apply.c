@@ -196,7 +196,6 @@ static int paths_keep(struct cmd_conf *run)
 static int install_in_steps(struct cmd_conf *run, struct cmd_changes *changes)
 {
 	struct conf_timing goal = conf_timing_get(run->conf), now = conf_timing_get(run->old);
-	u8 id[sizeof(run->id) / 2];
 
 	for (bool first = true;; first = false) {
 		now = conf_timing_next(now, goal);
@@ -208,10 +207,9 @@ static int install_in_steps(struct cmd_conf *run, struct cmd_changes *changes)
 					 (unsigned long long)run->old->cluster.generation);
 		if (conf_timing_same(now, goal))
 			return CMD_OK;
-		*run->old = *run->conf;
+		conf_copy(run->old, run->conf);
 		run->conf->cluster.generation++;
-		base_random(id, sizeof(id));
-		base_hex_write(run->id, id, sizeof(id));
+		cmd_conf_id_renew(run);
 	}
 }
 
@@ -240,12 +238,14 @@ static int install_all(struct cmd_conf *run, struct cmd_changes *changes)
 	return install(run, changes, true);
 }
 
-static bool deletes_any(const struct cmd_conf *run)
+static int deleted_list(const struct cmd_conf *run, char *list[CONF_PACKAGES_MAX])
 {
+	int count = 0;
+
 	for (u16 i = 0; run->old && i < run->old->package_count; i++)
 		if (!conf_package_by_name(run->conf, run->old->package[i].name))
-			return true;
-	return false;
+			list[count++] = run->old->package[i].name;
+	return count;
 }
 
 /* @instance: NULL for a failover package */
@@ -266,8 +266,11 @@ static int discard(const char *member, const json_t *package, const json_t *inst
  */
 static int untried_discard(const struct cmd_conf *run)
 {
-	const char *member = run->running && deletes_any(run) ? cluster_member() : NULL;
-	json_auto_t *status = member ? cluster_ask(member, "status", NULL) : NULL;
+	char *list[CONF_PACKAGES_MAX];
+	int count = deleted_list(run, list);
+	const char *member = run->running && count ? cluster_member() : NULL;
+	json_auto_t *status = !member ? NULL :
+			      cluster_ask(member, "status", cluster_only_these(list, count));
 	const json_t *package, *instance;
 	int code = CMD_OK;
 	size_t i, k;
@@ -325,10 +328,13 @@ static int carry_out(struct cmd_conf *run, struct cmd_changes *changes, bool for
 int cmd_conf_apply(struct cmd_conf *run, bool force)
 {
 	struct cmd_changes changes = { .quiet = run->taking_back, .applying = !run->preview };
-	int code = run->preview ? CMD_OK : cmd_catch_up();
+	int code = CMD_OK;
 
+	cmd_conf_id_renew(run);
 	if (run->preview)
 		cmd_outdated_warn();
+	else
+		code = cmd_catch_up(run->id);
 	run->applying = true;
 	if (!code)
 		code = cmd_conf_read(run);

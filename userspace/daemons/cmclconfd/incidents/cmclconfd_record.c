@@ -243,12 +243,12 @@ static void turn(const struct clconfd *daemon, bool patient)
 {
 	s64 joins = incident_joins(clconfd_record_lock(daemon));
 	json_auto_t *missing = NULL;
-	struct conf *conf;
+	clconfd_conf_auto_t *conf = NULL;
 
 	/* The next reading is not skipped: two writes within one tick leave the same stamp. */
 	shared.spool_stamp = 0;
 	clconfd_record_unlock();
-	conf = clconfd_cmcld_runs(daemon) ? clconfd_store_conf(daemon) : NULL;
+	conf = clconfd_cmcld_runs(daemon) ? clconfd_conf_installed(daemon) : NULL;
 	if (!conf)
 		return;
 	missing = clconfd_incidents_fetch(daemon, conf);
@@ -259,37 +259,48 @@ static void turn(const struct clconfd *daemon, bool patient)
 	}
 	clconfd_record_unlock();
 	review(daemon, conf, !patient);
-	free(conf);
 }
 
 /* A node that has joined lacks what happened while it was away, and the others may fail next. */
 static void fetch_after_join(const struct clconfd *daemon)
 {
 	bool due = incident_joins(clconfd_record_lock(daemon)) != shared.fetched;
-	struct conf *conf;
+	clconfd_conf_auto_t *conf = NULL;
 
 	clconfd_record_unlock();
-	conf = due && clconfd_cmcld_runs(daemon) ? clconfd_store_conf(daemon) : NULL;
+	conf = due && clconfd_cmcld_runs(daemon) ? clconfd_conf_installed(daemon) : NULL;
 	if (conf)
 		json_decref(clconfd_incidents_fetch(daemon, conf));
-	free(conf);
+}
+
+/* A change of the configuration may remove a package, but gives the other nodes no new facts. */
+static void review_after_change(const struct clconfd *daemon)
+{
+	clconfd_conf_auto_t *conf = clconfd_cmcld_runs(daemon) ? clconfd_conf_installed(daemon) :
+								 NULL;
+
+	if (conf)
+		review(daemon, conf, false);
 }
 
 static void *follow(void *arg)
 {
 	const struct clconfd *daemon = arg;
 	unsigned int age_s = 0, due_s = 0;
-	u64 seen = 0;
+	u64 seen = 0, reviewed = 0;
 
 	for (;; sleep(1), age_s++) {
 		u64 spool = clconfd_watch_stamp(clconfd_run(daemon, SPOOL_NAME));
-		u64 stamp = spool + clconfd_watch_stamp(clconfd_etc(daemon, "cmclconfig"));
+		u64 installed = clconfd_watch_stamp(clconfd_etc(daemon, "cmclconfig"));
 
+		if (installed != reviewed && spool && spool == seen)
+			review_after_change(daemon);
+		reviewed = installed;
 		/* It waits a while for a quiet second, so that a takeover has the CPUs. */
-		if (stamp != seen) {
+		if (spool != seen) {
 			age_s = due_s > 1 ? 0 : age_s;
 			due_s = 1;
-			seen = stamp;
+			seen = spool;
 			if (age_s < 4) {
 				if (spool)
 					fetch_after_join(daemon);
