@@ -13,6 +13,7 @@
 
 #include <glob.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include <conf/conf_agent.h>
@@ -205,10 +206,26 @@ const char *service_engine_policy(const char *engine, const char *name)
 	return policy;
 }
 
-static char *commands_of(const char *unit)
+static void command_print(const struct unit_command *command, void *out)
 {
-	return output_of(ARGV("systemctl", "show", "--value", "-p",
-			      "ExecStartPre,ExecStart,ExecStartPost", "--", unit));
+	for (char *const *word = command->argv; *word; word++)
+		fprintf(out, "%s%c", *word, word[1] ? ' ' : '\n');
+}
+
+/* Return: a new text with a line for each command of the unit's start, or NULL. */
+static char *start_text(const char *unit)
+{
+	static const char *const lists[] = { "ExecStartPre", "ExecStart", "ExecStartPost" };
+	char *text = NULL;
+	size_t size;
+	FILE *out = open_memstream(&text, &size);
+
+	if (!out)
+		return NULL;
+	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++)
+		service_bus_commands(unit, lists[i], command_print, out);
+	fclose(out);
+	return text;
 }
 
 static void existing_check(const char *engine, const char *name)
@@ -223,7 +240,7 @@ static void existing_check(const char *engine, const char *name)
 
 static void unit_check(const char *unit, bool file_read)
 {
-	char *text = commands_of(unit);
+	char *text = start_text(unit);
 	struct conf_container_command command;
 	const char *rest = text ?: "";
 
@@ -274,7 +291,7 @@ static bool composed_restarts(const char *engine)
 static bool unit_restarts(const char *unit)
 {
 	struct conf_container_command command;
-	char *text = commands_of(unit);
+	char *text = start_text(unit);
 	const char *rest = text ?: "";
 	bool restarts = false;
 

@@ -14,7 +14,7 @@ static const char *const kept_names[] = {
 	"ActiveExitTimestampMonotonic", "ActiveState", "After", "Before", "BindsTo", "BoundBy",
 	"ConditionResult", "ConditionTimestampMonotonic", "ConsistsOf", "ControlGroup",
 	"Documentation", "DropInPaths", "DynamicUser", "ExecMainExitTimestampMonotonic",
-	"ExecStart", "ExecStartPre", "ExecStop", "FragmentPath", "Group", "Id",
+	"ExecStart", "ExecStartPost", "ExecStartPre", "ExecStop", "FragmentPath", "Group", "Id",
 	"InactiveExitTimestampMonotonic", "Job", "LoadState",
 	"NRestarts", "Names", "NeedDaemonReload", "OnSuccess", "PartOf", "Persistent",
 	"RemainAfterExit", "RequiredBy", "Requires", "Requisite", "Result", "RootDirectory",
