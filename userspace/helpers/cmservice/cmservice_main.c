@@ -56,7 +56,7 @@ static const char usage[] =
 	"  --describe AGENT  explain the parameters of AGENT\n"
 	"  --members UNITS  print the units that belong to each of UNITS\n"
 	"  --generate DIR  write the drop-ins that keep the packages' units from starting\n"
-	"  --guard       reload systemd if these drop-ins are outdated; guard the guests;\n"
+	"  --guard       update these drop-ins, and have systemd load them; guard the guests;\n"
 	"                stop the enabled units that ran before they got such a drop-in;\n"
 	"                disable the units that have left the configuration\n"
 	"  --promote FILE  promote the replica whose role FILE has\n"
@@ -196,6 +196,20 @@ static int definition_validate(void)
 	return 0;
 }
 
+static int guards_update(void)
+{
+	int code, lock;
+
+	unlink("/run/tocsin/" UNIT_GUARDS_DUE);
+	code = service_guest_guards_update();
+	lock = service_guards_lock();
+	code |= service_guards_update(lock, NULL);
+	if (lock >= 0)
+		close(lock);
+	service_guards_enforce();
+	return code;
+}
+
 static int run(void)
 {
 	if (service.script)
@@ -268,13 +282,8 @@ static int options_run(int argc, char **argv)
 		return service_members_print(members);
 	if (generate)
 		return service_guards_generate(generate);
-	if (guard) {
-		unlink("/run/tocsin/" UNIT_GUARDS_DUE);
-		code = service_guest_guards_update();
-		code |= service_guards_update(true);
-		service_guards_enforce();
-		return code;
-	}
+	if (guard)
+		return guards_update();
 	if ((!to_run && !to_find && !validate) || service_load(&service, "/proc/self/environ")) {
 		fputs(usage, stderr);
 		return 2;

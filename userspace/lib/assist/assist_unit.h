@@ -6,6 +6,13 @@
 /* It has the same name as the guard, and so replaces it. */
 #define UNIT_DROP_IN	"zz-tocsin.conf"
 #define UNIT_RUN_DIR	"/run/systemd/system"
+/* systemd empties it at each reload, and then runs the generators. */
+#define UNIT_GUARD_DIR	"/run/systemd/generator"
+/* JSON: for each service_unit of this node, the units that it reaches, each with its kind or "". */
+#define UNIT_LISTS	UNIT_GUARD_DIR "/tocsin-lists"
+/* The kinds; see struct family. */
+#define UNIT_MEMBER	"member"
+#define UNIT_PART	"part"
 #define UNIT_TEXT_MAX	2048
 /* Its first line goes on with the package, and with the service_unit that the unit belongs to. */
 #define UNIT_RUNS_FOR	"# Tocsin runs this unit for "

@@ -7,16 +7,20 @@
 #include <assist/assist_service.h>
 #include <assist/assist_unit.h>
 #include <base/base_json.h>
+#include <base/base_option.h>
 #include <base/child.h>
 #include <conf/conf_service.h>
 
 #define HEADS_SIZE	8192
 
-/* @owners, @parts: the index of each unit's package. @heads: units still to be asked about */
+/*
+ * @owners, @parts: the index of each unit's package
+ * @lists: as in UNIT_LISTS; @heads: units still to be asked about
+ */
 struct sharing {
 	const struct conf *conf;
 	const struct clconfd_scope *scope;
-	json_t *owners, *parts, *faults;
+	json_t *owners, *parts, *lists, *faults;
 	char heads[HEADS_SIZE];
 };
 
@@ -80,8 +84,9 @@ static void heads_ask(struct sharing *sharing)
 	for (rest = child.output; (line = strsep(&rest, "\n")); ) {
 		const char *head = strsep(&line, " "), *member = strsep(&line, " ");
 
-		if (member && json_object_get(sharing->owners, head))
-			member_take(sharing, head, member, line);
+		if (member)
+			utf8_object_set_new(json_object_get(sharing->lists, head), member,
+					    utf8_string(line ? UNIT_PART : UNIT_MEMBER));
 	}
 	free(child.output);
 	sharing->heads[0] = 0;
@@ -93,14 +98,43 @@ static void head_add(struct sharing *sharing, const char *unit)
 
 	if (strlen(sharing->heads) + strlen(unit) + 2 > HEADS_SIZE)
 		heads_ask(sharing);
+	utf8_object_set_new(sharing->lists, unit, json_object());
 	used = strlen(sharing->heads);
 	base_str_print(sharing->heads + used, HEADS_SIZE - used, " %s", unit);
+}
+
+/* Asks about the units in the scope, and about those of this node that have no list. */
+static void lists_complete(struct sharing *sharing)
+{
+	const struct conf *conf = sharing->conf;
+	const struct conf_node *self = conf_node_by_name(conf, base_host_name());
+	const struct conf_item *item = NULL;
+
+	sharing->lists = json_load_file(UNIT_LISTS, 0, NULL) ?: json_object();
+	for (u16 i = 0; i < conf->package_count; i++)
+		while ((item = conf_item_next(conf, &conf->package[i], item, "service_unit")))
+			if (!sharing->scope || sharing->scope->package[i] ||
+			    ((!self || clconfd_runs_on(&conf->package[i], self)) &&
+			     !json_object_get(sharing->lists, conf_text(conf, item->value))))
+				head_add(sharing, conf_text(conf, item->value));
+	if (sharing->heads[0])
+		heads_ask(sharing);
+}
+
+static void list_take(struct sharing *sharing, const char *head)
+{
+	json_t *list = json_object_get(sharing->lists, head), *kind;
+	const char *unit;
+
+	json_object_foreach(list, unit, kind)
+		if (json_string_length(kind))
+			member_take(sharing, head, unit, base_json_is(list, unit, UNIT_PART));
 }
 
 void clconfd_shared_units(const struct conf *conf, const struct clconfd_scope *scope,
 			  json_t *faults)
 {
-	struct sharing sharing = { conf, scope, json_object(), json_object(), faults, "" };
+	struct sharing sharing = { conf, scope, json_object(), json_object(), NULL, faults, "" };
 	const struct conf_item *item = NULL;
 	bool affected = false;
 
@@ -113,11 +147,12 @@ void clconfd_shared_units(const struct conf *conf, const struct clconfd_scope *s
 			affected |= !scope || scope->package[i];
 		}
 	}
+	if (affected)
+		lists_complete(&sharing);
 	for (u16 i = 0; affected && i < conf->package_count; i++)
 		while ((item = conf_item_next(conf, &conf->package[i], item, "service_unit")))
-			head_add(&sharing, conf_text(conf, item->value));
-	if (sharing.heads[0])
-		heads_ask(&sharing);
+			list_take(&sharing, conf_text(conf, item->value));
 	json_decref(sharing.owners);
 	json_decref(sharing.parts);
+	json_decref(sharing.lists);
 }

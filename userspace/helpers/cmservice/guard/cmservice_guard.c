@@ -20,9 +20,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define RELOADS_MAX	3
+#define ROUNDS_MAX	3
+/* For more guards than this, a reload is cheaper than a question about each. */
+#define CHANGES_MAX	8
 /* Each reload may change the members. This file makes tocsin-guard.path have them read anew. */
 #define MEMBERS_DUE	"/tocsin-members-due"
+/* It is not empty from the first change of a guard until systemd is known to have them all. */
 #define UPDATE_LOCK	"/run/tocsin/guards.lock"
 /* This file keeps the directory of a unit's drop-in between its runs, with so many guards. */
 #define KEEP_MARK	"tocsin-keep"
@@ -53,17 +56,11 @@
 	"AssertPathExists=!/\n"
 
 /*
- * @ask: systemd is asked for the members of families
- * @heads: the units that this node's packages name
- * @units: all that get a guard; @wrong: guards that could not be written, or are outdated
- * @users: the first package that pulls in each unit; @shared: the units that have a second one
- * @unknown: systemd did not tell
+ * @heads: the units that this node's packages name, each with the name of its package
+ * @units: all that get a guard, each with its text
  */
 struct guards {
-	const char *directory;
-	bool write, ask, unknown;
-	json_t *heads, *units, *users, *shared;
-	size_t count, wrong;
+	json_t *heads, *units;
 };
 
 /* The process of one package updates the guards of all, so no unit is foreign to it meanwhile. */
@@ -95,18 +92,6 @@ bool service_guard_is_foreign(const char *unit)
 	return foreign;
 }
 
-static void list_save(const char *path, json_t *units)
-{
-	int err;
-
-	if (json_object_size(units))
-		mkdir(MEMBERS_DIR, 0755);
-	err = service_members_save(path, units);
-	if (err)
-		fprintf(stderr, "cmservice: the guards of units are outdated: %s: %s\n", path,
-			strerror(-err));
-}
-
 void service_guard_masked_add(const char *head, struct family *family)
 {
 	json_auto_t *guarded = json_object();
@@ -121,37 +106,11 @@ void service_guard_masked_add(const char *head, struct family *family)
 			utf8_object_set_new(family->members, name, json_false());
 }
 
-/* A member keeps its guard while it is masked or missing, or while its head is. */
-void service_guard_members_save(const char *head)
-{
-	char path[BASE_PATH_MAX];
-	struct unit_state state;
-	struct family family;
-
-	base_str_print(path, sizeof(path), MEMBERS_DIR "/%s", head);
-	if (service_family_read(&family, head, NULL) && service_bus_state(head, &state) >= 0 &&
-	    unit_is_loaded(&state)) {
-		service_guard_masked_add(head, &family);
-		list_save(path, family.members);
-	}
-	service_family_free(&family);
-}
-
 /* A unit has the first guard that it gets. */
 static void guard_put(struct guards *guards, const char *unit, const char *text)
 {
-	char path[BASE_PATH_MAX];
-
-	if (json_object_get(guards->units, unit))
-		return;
-	utf8_object_set_new(guards->units, unit, json_true());
-	base_str_print(path, sizeof(path), "%s/%s.d", guards->directory, unit);
-	if (guards->write)
-		mkdir(path, 0755);
-	base_str_print(path, sizeof(path), "%s/%s.d/" UNIT_DROP_IN, guards->directory, unit);
-	guards->count++;
-	guards->wrong += guards->write ? !!base_file_write(path, text, strlen(text), 0644) :
-			 !file_has(path, text);
+	if (!json_object_get(guards->units, unit))
+		utf8_object_set_new(guards->units, unit, utf8_string(text));
 }
 
 /* @head: of a member, or NULL. The advice to stop the head must also end its members. */
@@ -190,8 +149,6 @@ static void members_take(struct guards *guards, const struct conf_package *own, 
 	json_t *members = json_object();
 	char path[BASE_PATH_MAX];
 
-	if (guards->ask)
-		service_guard_members_save(head);
 	base_str_print(path, sizeof(path), MEMBERS_DIR "/%s", head);
 	service_members_load(path, members);
 	each_unit(members, name)
@@ -216,24 +173,8 @@ static void former_heads_forget(const struct guards *guards)
 
 static void head_take(struct guards *guards, const struct conf_package *own, const char *head)
 {
-	utf8_object_set_new(guards->heads, head, json_true());
+	utf8_object_set_new(guards->heads, head, utf8_string(own->name));
 	guard_take(guards, own, head, NULL);
-}
-
-static void users_take(struct guards *guards, const struct conf_package *own, const char *head)
-{
-	json_auto_t *reached = json_object();
-	struct family family;
-
-	guards->unknown |= !service_family_read(&family, head, NULL);
-	service_family_survey(&family, head, reached);
-	each_unit(reached, name) {
-		if (!json_object_get(guards->users, name))
-			utf8_object_set_new(guards->users, name, utf8_string(own->name));
-		else if (!base_json_is(guards->users, name, own->name))
-			utf8_object_set_new(guards->shared, name, json_true());
-	}
-	service_family_free(&family);
 }
 
 static void conf_walk(struct guards *guards, const struct conf *conf,
@@ -251,19 +192,8 @@ static void conf_walk(struct guards *guards, const struct conf *conf,
 	}
 }
 
-static void shared_save(const struct conf *conf)
-{
-	struct guards guards = { .users = json_object(), .shared = json_object() };
-
-	conf_walk(&guards, conf, users_take);
-	if (!guards.unknown)
-		list_save(MEMBERS_SHARED, guards.shared);
-	json_decref(guards.users);
-	json_decref(guards.shared);
-}
-
 /* @known: this host is a node of the configuration. Any other guards units that it never ran. */
-static void former_take(struct guards *guards, bool known)
+static void former_take(struct guards *guards, bool known, bool ask)
 {
 	json_auto_t *heads = json_object(), *former = json_object();
 
@@ -271,14 +201,14 @@ static void former_take(struct guards *guards, bool known)
 	each_unit(heads, head)
 		if (!json_object_get(guards->heads, head))
 			utf8_object_set_new(former, head, json_true());
-	if (guards->ask) {
+	if (ask) {
 		each_unit(former, head)
 			json_object_del(heads, head);
 		service_former_disable(former, guards->units);
 		json_object_update(heads, former);
 		if (known)
 			json_object_update(heads, guards->heads);
-		list_save(MEMBERS_HEADS, heads);
+		service_list_save(MEMBERS_HEADS, heads);
 	}
 	each_unit(former, head) {
 		json_auto_t *units = service_former_units(head, guards->units);
@@ -288,63 +218,143 @@ static void former_take(struct guards *guards, bool known)
 	}
 }
 
-/* Return: false if there is a configuration, and it cannot be read. */
-static bool guards_walk(struct guards *guards)
+/*
+ * @touched: see service_lists_renew(); NULL in the generator, which cannot ask systemd
+ * Return: a new object with the text of each unit's guard; NULL if cmclconfig cannot be read.
+ */
+static json_t *guards_find(const json_t *touched)
 {
+	bool reloaded = touched && !unlink(UNIT_GUARD_DIR MEMBERS_DUE);
+	struct guards guards;
 	const char *reason;
 	struct conf *conf;
 	int err = installed_conf_load(CONF_BINARY_PATH, &conf, &reason);
 
-	guards->heads = json_object();
-	guards->units = json_object();
-	if (!err) {
-		if (guards->ask)
-			shared_save(conf);
-		conf_walk(guards, conf, head_take);
-		conf_walk(guards, conf, members_take);
-	}
 	if (err && err != -ENOENT) {
 		fprintf(stderr, "cmservice: no unit is guarded: " CONF_BINARY_PATH ": %s\n",
 			reason);
-	} else {
-		former_take(guards, !err && conf_node_by_name(conf, base_host_name()));
-		if (guards->ask)
-			former_heads_forget(guards);
+		return NULL;
 	}
-	json_decref(guards->heads);
-	json_decref(guards->units);
+	guards = (struct guards){ json_object(), json_object() };
+	serves_all = true;
+	service_bus_remember(false);
+	if (!err) {
+		conf_walk(&guards, conf, head_take);
+		if (touched)
+			service_lists_renew(guards.heads, touched, reloaded);
+		conf_walk(&guards, conf, members_take);
+	}
+	former_take(&guards, !err && conf_node_by_name(conf, base_host_name()), touched);
+	if (touched)
+		former_heads_forget(&guards);
+	service_bus_remember(false);
+	serves_all = false;
+	json_decref(guards.heads);
 	free(conf);
-	return !err || err == -ENOENT;
+	return guards.units;
+}
+
+/* Writes the guards of @units, and removes those without a text. Return: false after a failure. */
+static bool guards_write(const char *directory, json_t *units)
+{
+	char own[BASE_PATH_MAX], path[BASE_PATH_MAX];
+	bool failed = false;
+
+	each_unit(units, unit) {
+		const char *text = base_json_text(units, unit);
+
+		base_str_print(own, sizeof(own), "%s/%s.d", directory, unit);
+		base_str_print(path, sizeof(path), "%s/" UNIT_DROP_IN, own);
+		mkdir(own, 0755);
+		failed |= *text ? base_file_write(path, text, strlen(text), 0644) : unlink(path);
+		if (!*text)
+			rmdir(own);
+	}
+	return !failed;
 }
 
 int service_guards_generate(const char *directory)
 {
-	struct guards guards = { .directory = directory, .write = true };
-	bool known = guards_walk(&guards);
+	json_auto_t *units = guards_find(NULL);
+	bool written = guards_write(directory, units);
 	char path[BASE_PATH_MAX];
 
 	base_str_print(path, sizeof(path), "%s" MEMBERS_DUE, directory);
-	if (guards.count)
+	if (json_object_size(units))
 		base_file_write(path, "", 0, 0644);
-	return !known || guards.wrong;
+	return !units || !written;
 }
 
-static bool guards_outdated(bool ask)
+/* @path: "UNIT.d/FILE" */
+static const char *unit_of_path(const char *path, char unit[UNIT_NAME_SIZE])
 {
-	struct guards guards = { .directory = UNIT_GUARD_DIR, .ask = ask };
-	glob_t found = { 0 };
-	bool outdated;
+	base_str_print(unit, UNIT_NAME_SIZE, "%.*s", (int)(strcspn(path, "/") - strlen(".d")),
+		       path);
+	return unit;
+}
 
-	if (ask) {
-		unlink(UNIT_GUARD_DIR MEMBERS_DUE);
-		service_bus_remember(false);
-	}
+/* Return: what guards_write() would have to change, as a new object; NULL as in guards_find(). */
+static json_t *changes_find(const json_t *touched)
+{
+	json_t *changes = guards_find(touched);
+	char unit[UNIT_NAME_SIZE];
+	glob_t found = { 0 };
+
 	glob(UNIT_GUARD_DIR "/*.d/" UNIT_DROP_IN, GLOB_NOSORT, NULL, &found);
-	serves_all = true;
-	outdated = guards_walk(&guards) && (guards.wrong || guards.count != found.gl_pathc);
-	serves_all = false;
+	for (size_t i = 0; changes && i < found.gl_pathc; i++) {
+		unit_of_path(found.gl_pathv[i] + sizeof(UNIT_GUARD_DIR), unit);
+		if (!json_object_get(changes, unit))
+			utf8_object_set_new(changes, unit, json_null());
+		else if (file_has(found.gl_pathv[i], base_json_text(changes, unit)))
+			json_object_del(changes, unit);
+	}
 	globfree(&found);
-	return outdated;
+	return changes;
+}
+
+/*
+ * Changes a few guards without a reload, which costs time for each unit of the node. That works for
+ * idle units, which systemd loads anew at each use. Return: systemd confirms each change.
+ */
+static bool changes_make(json_t *changes, int lock)
+{
+	struct unit_state state;
+
+	/* systemd looks for new directories of drop-ins when UNIT_RUN_DIR has changed. */
+	if (json_object_size(changes) > CHANGES_MAX || ftruncate(lock, 1) ||
+	    !guards_write(UNIT_GUARD_DIR, changes) || utimensat(AT_FDCWD, UNIT_RUN_DIR, NULL, 0))
+		return false;
+	/* Nothing tells here whether the instances of a template are loaded. */
+	each_unit(changes, unit)
+		if (unit_is(unit, "@.service") || service_bus_state(unit, &state) < 0 ||
+		    state.needs_reload || state.drop_in ||
+		    state.guarded != json_is_string(json_object_get(changes, unit)))
+			return false;
+	return true;
+}
+
+/* Brings the guards up to date. Return: NULL, or why that has failed. */
+static const char *guards_renew(int lock, json_t *units)
+{
+	json_auto_t *touched = json_incref(units) ?: json_object();
+	bool interrupted = lseek(lock, 0, SEEK_END) > 0;
+
+	/* The configuration may change meanwhile, and a new guard may change the members. */
+	for (int rounds = 0; ; rounds++, interrupted = false) {
+		json_t *changes = changes_find(touched);
+
+		json_decref(touched);
+		touched = changes;
+		if (!changes)
+			return NULL;
+		if (!json_object_size(changes) && !interrupted)
+			return lock >= 0 && ftruncate(lock, 0) ? strerror(errno) : NULL;
+		if (rounds == ROUNDS_MAX)
+			return "tocsin-generator does not write them";
+		if ((interrupted || !changes_make(changes, lock)) &&
+		    service_bus_call("Reload", "") < 0)
+			return service_bus_error();
+	}
 }
 
 /* A failed stop leaves the run's drop-in without its permit. It must not outlast the guard. */
@@ -363,14 +373,6 @@ static bool left_remove(const char *path)
 	free(text);
 	base_str_print(other, sizeof(other), UNIT_RUN_DIR "/%.*s/" UNIT_PERMIT, length, unit);
 	return asserts && access(other, F_OK) && !unlink(path);
-}
-
-/* @path: "UNIT.d/FILE" */
-static const char *unit_of_path(const char *path, char unit[UNIT_NAME_SIZE])
-{
-	base_str_print(unit, UNIT_NAME_SIZE, "%.*s", (int)(strcspn(path, "/") - strlen(".d")),
-		       path);
-	return unit;
 }
 
 /*
@@ -401,39 +403,25 @@ static void directories_keep(void)
 	globfree(&marks);
 }
 
-/* The size of the file is @had_members. */
-int service_guards_lock(bool *had_members)
+int service_guards_lock(void)
 {
 	int fd = open(UPDATE_LOCK, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 
-	*had_members = fd >= 0 && !flock(fd, LOCK_EX) && lseek(fd, 0, SEEK_END) > 0;
+	if (fd >= 0)
+		flock(fd, LOCK_EX);
 	return fd;
 }
 
-void service_guards_unlock(int lock, bool had_members)
+int service_guards_update(int lock, json_t *units)
 {
-	if (lock < 0)
-		return;
-	if (ftruncate(lock, had_members))
-		unlink(UPDATE_LOCK);
-	close(lock);
-}
-
-int service_guards_update(bool members)
-{
+	const char *failure = guards_renew(lock, units);
 	glob_t found = { 0 };
 	bool removed = false;
 
-	/* The configuration may change again during a reload. */
-	for (int reloads = 0; guards_outdated(members); reloads++) {
-		if (reloads == RELOADS_MAX || service_bus_call("Reload", "") < 0) {
-			fprintf(stderr, "cmservice: the guards of units are outdated: %s\n",
-				reloads == RELOADS_MAX ? "tocsin-generator does not write them" :
-				service_bus_error());
-			return 1;
-		}
+	if (failure) {
+		fprintf(stderr, "cmservice: the guards of units are outdated: %s\n", failure);
+		return 1;
 	}
-	service_bus_remember(false);
 	glob(UNIT_RUN_DIR "/*.d/" UNIT_DROP_IN, GLOB_NOSORT, NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc; i++)
 		removed |= left_remove(found.gl_pathv[i]);

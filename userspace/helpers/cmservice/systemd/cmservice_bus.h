@@ -44,8 +44,6 @@ struct unit_state {
 	bool condition_met;
 };
 
-#define UNIT_GUARD_DIR	"/run/systemd/generator"
-
 static inline bool unit_is(const char *unit, const char *suffix)
 {
 	return strlen(unit) > strlen(suffix) &&

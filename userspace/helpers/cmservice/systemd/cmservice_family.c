@@ -4,6 +4,8 @@
 #include "cmservice_health.h"
 #include "cmservice_output.h"
 
+#include <unistd.h>
+
 static const char *foreign_unit(json_t *units)
 {
 	each_unit(units, name)
@@ -12,16 +14,49 @@ static const char *foreign_unit(json_t *units)
 	return NULL;
 }
 
+static bool all_are_guarded(const struct service *service, const struct family *family)
+{
+	each_unit(family->members, name)
+		if (!service_unit_is_guarded(name))
+			return false;
+	return service_unit_is_guarded(service->unit);
+}
+
+static bool none_is_foreign(const struct service *service, const struct family *family)
+{
+	return !foreign_unit(family->members) && !foreign_unit(family->others);
+}
+
+/*
+ * Updates the guards unless they are @good, and then reads @family anew. After a change all new
+ * packages are probed at once, and one update serves them all.
+ * Return: false if systemd does not tell.
+ */
+static bool guards_complete(const struct service *service, struct family *family,
+			    bool (*good)(const struct service *, const struct family *))
+{
+	json_auto_t *units = json_object();
+	int lock;
+
+	if (good(service, family))
+		return true;
+	service_family_survey(family, service->unit, units);
+	lock = service_guards_lock();
+	service_bus_remember(false);
+	service_bus_remember(true);
+	if (!good(service, family))
+		service_guards_update(lock, units);
+	if (lock >= 0)
+		close(lock);
+	service_family_free(family);
+	return service_family_read(family, service->unit, service->units);
+}
+
 /* The guards may be outdated, if a unit has just moved to this package. */
 static bool members_read(const struct service *service, struct family *family)
 {
-	if (!service_family_read(family, service->unit, service->units))
-		return false;
-	if (!foreign_unit(family->members) && !foreign_unit(family->others))
-		return true;
-	service_guards_update(true);
-	service_family_free(family);
-	return service_family_read(family, service->unit, service->units);
+	return service_family_read(family, service->unit, service->units) &&
+	       guards_complete(service, family, none_is_foreign);
 }
 
 static bool members_are_free(struct service *service, const struct family *family)
@@ -149,41 +184,14 @@ static bool any_container_runs(struct service *service, const struct family *fam
 	       service_container_look(service) == SERVICE_ACTIVE;
 }
 
-static bool all_are_guarded(const struct service *service, const struct family *family)
-{
-	each_unit(family->members, name)
-		if (!service_unit_is_guarded(name))
-			return false;
-	return service_unit_is_guarded(service->unit);
-}
-
-/* After a change all new packages are probed at once, and one update serves them all. */
-static void guards_complete(const struct service *service, const struct family *family)
-{
-	/* Another package may share a part, which only an update with the members finds out. */
-	bool members = json_object_size(family->parts), had_members;
-	int lock = service_guards_lock(&had_members);
-
-	service_bus_remember(false);
-	service_bus_remember(true);
-	if ((members && !had_members) || !all_are_guarded(service, family))
-		had_members = !service_guards_update(members) && members;
-	service_guards_unlock(lock, had_members);
-}
-
 /* The guards come first, so that the answer stays true. */
 static bool family_is_active(struct service *service)
 {
 	struct family family;
 	bool active;
 
-	service_guard_members_save(service->unit);
 	members_read(service, &family);
-	if (!all_are_guarded(service, &family)) {
-		guards_complete(service, &family);
-		service_family_free(&family);
-		service_family_read(&family, service->unit, service->units);
-	}
+	guards_complete(service, &family, all_are_guarded);
 	service_booted_stop(service_package(), service->unit, service->units);
 	while ((active = any_runs(service, &family)) &&
 	       service_booted_may_stop_soon(service->unit)) {

@@ -56,9 +56,17 @@ void service_members_load(const char *path, json_t *members);
 /* Print "HEAD MEMBER [part]" for the members of each of @units. Return: an exit code. */
 int service_members_print(const char *units);
 
+/* cmservice_lists.c */
+/* As service_members_save(), for a file in MEMBERS_DIR. It reports a failure. */
+void service_list_save(const char *path, json_t *units);
+/**
+ * service_lists_renew - bring UNIT_LISTS and the saved members up to date
+ * @heads: those of this node, each with the name of its package
+ * @touched: a list that has one of these units is read anew; with @all, each list is
+ */
+void service_lists_renew(json_t *heads, const json_t *touched, bool all);
+
 /* cmservice_guard.c */
-/* Save the members of @head for the generator, which cannot ask systemd. */
-void service_guard_members_save(const char *head);
 /* Add those of the saved members that are masked or missing now. */
 void service_guard_masked_add(const char *head, struct family *family);
 /* Is @unit guarded for another package than this one? False if this process has no package. */

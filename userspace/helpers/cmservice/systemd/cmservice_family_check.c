@@ -55,8 +55,8 @@ static void member_validate(const struct service *service, const struct family *
 	if (!unit_is_down(&state) && !state.drop_in && !service_unit_marked(head, UNIT_PERMIT))
 		outside_report(service, family, unit);
 	else if (!state.guarded && !state.drop_in && service_unit_is_guarded(head))
-		service_finding(false, "%s starts %s, which has no guard yet; run systemctl start "
-				"tocsin-guard", head, unit);
+		service_finding(false, "%s starts %s, which has no guard yet; run systemctl "
+				"daemon-reload", head, unit);
 	service_unit_needs_validate(&member, strict);
 	service_unit.timeouts(&member);
 	service_unit_timeout_validate(&member, false);

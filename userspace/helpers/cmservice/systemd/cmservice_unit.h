@@ -48,17 +48,16 @@ void service_unit_timeout_validate(const struct service *service, bool start);
 bool service_unit_job(struct service *service, const char *method, u64 timeout_ns,
 		      struct unit_state *state);
 
-/* cmservice_guard.c; the first two return an exit code */
-/* As a generator of systemd: write a guard for each unit of this node's packages. */
+/* cmservice_guard.c */
+/* As a generator of systemd: guard each unit of this node's packages. Return: an exit code. */
 int service_guards_generate(const char *directory);
-/* Make systemd run the generator again if its guards are outdated. @members: read them anew */
-int service_guards_update(bool members);
+/* Wait for other updates of the guards. Return: a descriptor to close, or -1. */
+int service_guards_lock(void);
 /*
- * A lock among the processes that find a guard missing. It only saves work, so errors are ignored.
- * @had_members: the last update under this lock has read the members anew
+ * Have systemd load the guards that the configuration needs. Return: an exit code.
+ * @units: NULL, or a set of units whose files may have changed without a reload
  */
-int service_guards_lock(bool *had_members);
-void service_guards_unlock(int lock, bool had_members);
+int service_guards_update(int lock, json_t *units);
 
 /* cmservice_freeze.c. @members: of a family, or NULL */
 void service_freeze_note(const struct service *service, json_t *members);
