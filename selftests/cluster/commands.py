@@ -47,7 +47,7 @@ FORMS = {
         "rm -rf saved; cmgetconf --history; cmgetconf --save saved; cmapplyconf -f --restore saved",
         "export EDITOR='echo pev_edited 2 >>'; tocsin edit -f PACKAGE",
         "cmviewconf; cmgetpkgenv PACKAGE",
-        "cmcheckconf -v; cmmakepkg {--agents|--describe ocf:lab:work}",
+        "cmcheckconf -v; cmcheckconf --package p1; cmmakepkg {--agents|--describe ocf:lab:work}",
         "cmmakepkg -n spare --unit u1 {--after|--needs|--needs-local} PACKAGE",
         # These machines have no guest, so both are refused.
         "cmmakepkg --guest PACKAGE [--node NODE] [--param on_shutdown=halt|--unit u1]",

@@ -192,7 +192,7 @@ class Paths:
         self._wait("the new settings", lambda: "on" in self.second.run(
             "multipathd show maps raw format %Q", check=False).out.split())
         wwid = self.store.wwid("w")
-        says(self.first, "cmcheckconf -P /root/bare.pkg",
+        says(self.first, "cmcheckconf -P /root/bare.pkg -P /root/w.pkg",
              f"node2: warning: package w: vg vg_w: {wwid} queues requests for ever",
              f"has no reservation key for {wwid}", "cannot be reserved", "paused")
         keyed = CARELESS.replace(b"no_path_retry 5", b"reservation_key file")

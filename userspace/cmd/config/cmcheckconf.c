@@ -9,11 +9,13 @@
 #include <conf/conf_explain.h>
 
 static const struct cmd_help help = {
-	.usage = "[-v] [-C CLUSTER_FILE] [-P PACKAGE_FILE]... [-p LIST]\n--keywords KIND",
+	.usage = "[-v] [-C CLUSTER_FILE] [-P PACKAGE_FILE]... [-p LIST]\n"
+		 "[-v] --package NAME...\n--keywords KIND",
 	.text =
 	"Checks a cluster file and package files, alone, against each other and on every\n"
 	"node; changes nothing. All faults are reported, with file, line and column.\n"
-	"With no file it checks what is installed: do all nodes still fit it? It then\n"
+	"Without -C, the nodes check only the given packages, and those that they affect.\n"
+	"With none it checks what is installed: do all nodes still fit it? It then\n"
 	"also warns of settings of the nodes that would hurt the cluster, and with -v\n"
 	"prints the longest pause that a node survives, the timeouts for other pauses,\n"
 	"and the MEMBER_TIMEOUT and TOC_MARGIN that fit the measured lateness. It\n"
@@ -21,6 +23,8 @@ static const struct cmd_help help = {
 	"  -C FILE       cluster file; without it, the installed cluster is taken\n"
 	"  -P FILE       package file; may be repeated. One FILE may be -, standard input\n"
 	"  -p FILE       a file with the names of package files, one a line\n"
+	"  --package NAME\n"
+	"                an installed package; may be repeated\n"
 	"  -v            say what was checked\n"
 	"  --files-only  do not ask the nodes; any user may, with -C\n"
 	"  --all-nodes   fail if a node is away; without files this is always so\n"
@@ -37,6 +41,7 @@ static const struct option longs[] = {
 	{ "files-only", no_argument, NULL, 1 },
 	{ "keywords", required_argument, NULL, 2 },
 	{ "all-nodes", no_argument, NULL, 3 },
+	{ "package", required_argument, NULL, 4 },
 	{ NULL, 0, NULL, 0 },
 };
 
@@ -52,6 +57,24 @@ static int keywords_print(const char *kind)
 	if (length < 0)
 		return cmd_error("%s", strerror(-length));
 	fputs(text, stdout);
+	return CMD_OK;
+}
+
+static void package_add(struct cmd_conf *run, const char *name)
+{
+	run->checked = run->checked ?: json_array();
+	json_array_append_new(run->checked, utf8_string(name));
+}
+
+static int packages_find(const struct cmd_conf *run)
+{
+	const json_t *name;
+	size_t at;
+
+	json_array_foreach(run->checked, at, name)
+		if (!conf_package_by_name(run->conf, json_string_value(name)))
+			return cmd_error("package %s is not configured; cmviewcl lists the "
+					 "packages", json_string_value(name));
 	return CMD_OK;
 }
 
@@ -74,6 +97,8 @@ static int read_arguments(int argc, char **argv, struct cmd_conf *run, const cha
 			*kind = optarg;
 		else if (option == 3)
 			run->all_nodes = true;
+		else if (option == 4)
+			package_add(run, optarg);
 	}
 	run->all_nodes |= !run->cluster_file && !run->package_files;
 	if (!code && optind < argc)
@@ -93,10 +118,10 @@ int cmcheckconf_main(int argc, char **argv)
 		return keywords_print(kind);
 	}
 	if (!code)
-		code = cmd_conf_read(&run);
+		code = cmd_conf_read(&run) ?: packages_find(&run);
 	if (!code && !run.files_only)
 		code = cmd_conf_check_nodes(&run);
-	if (run.conf && !run.files_only && !run.cluster_file && !run.package_files)
+	if (run.conf && !run.files_only && !run.cluster_file && !run.package_files && !run.checked)
 		examine_run(run.old, run.verbose);
 	if (!code && run.verbose)
 		printf("cluster %s, nodes: %u, packages: %u: %s\n", run.conf->cluster.name,

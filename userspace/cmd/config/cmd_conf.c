@@ -61,6 +61,7 @@ void cmd_conf_free(struct cmd_conf *run)
 	free(run->conf);
 	free(run->stored);
 	free(run->report);
+	json_decref(run->checked);
 }
 
 /* ---- files ---- */
@@ -365,11 +366,18 @@ static int print_lun_faults(const struct cmd_conf *run, const json_t *lun)
 	return fails ? CMD_FAILED : CMD_OK;
 }
 
-/* The packages that were read from files. The nodes check these, and what the change affects. */
-static json_t *named(const struct conf *conf)
+/*
+ * The packages that were named or read from files. The nodes check these, and what the change
+ * affects. Return: NULL if they are to check all.
+ */
+static json_t *named(const struct cmd_conf *run)
 {
-	json_t *names = json_array();
+	const struct conf *conf = run->conf;
+	json_t *names;
 
+	if (!run->applying && (run->cluster_file || (!run->package_files && !run->checked)))
+		return NULL;
+	names = json_copy(run->checked) ?: json_array();
 	for (u16 i = 0; i < conf->package_count; i++)
 		if (conf->package[i].place.line)
 			json_array_append_new(names, utf8_string(conf->package[i].name));
@@ -401,7 +409,7 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 		code = cmd_conf_call("check", utf8_pack(
 			"{s:s,s:b,s:b,s:o*}", "id", run->id, "returning", run->returning,
 			"members_suffice", !run->all_nodes,
-			"changed_and", run->applying ? named(run->conf) : NULL), &result);
+			"changed_and", named(run)), &result);
 	if (code)
 		return code;
 	cmd_plain_json(result);

@@ -18,6 +18,7 @@
  * @conf: the one to check or install
  * @stored: @conf as the nodes will read it, with its items in their order; only for online changes
  * @deleted: names of installed packages to be left out
+ * @checked: names of installed packages to be checked alone, or NULL
  * @powered_off: names of --powered-off
  * @applying: nodes that lack the installed generation are no fault
  * @all_nodes: a node that does not answer is a fault, even if it is no member
@@ -43,6 +44,7 @@ struct cmd_conf {
 	const char *tape_file;
 	char **deleted;
 	unsigned int deleted_count;
+	json_t *checked;
 	const char *powered_off[CONF_NODES_MAX];
 	unsigned int powered_off_count;
 	bool applying;

@@ -243,19 +243,20 @@ static bool is_cluster_file(const char *path)
 	return found;
 }
 
-/* The check of what is installed covers each package and each node. */
+/* Each check includes all nodes, so their names add nothing. */
 int verb_check(struct verb_call *call)
 {
 	int code;
 
 	for (char **name = call->operands; *name; name++) {
 		struct stat file;
-		bool is_file = !stat(*name, &file) && S_ISREG(file.st_mode);
 
-		if (!is_file && (is_node(call, *name) ||
-				 view_find(call->status, "packages", *name)))
+		if (!stat(*name, &file) && S_ISREG(file.st_mode))
+			add(call, is_cluster_file(*name) ? "-C" : "-P");
+		else if (is_node(call, *name))
 			continue;
-		add(call, is_file && is_cluster_file(*name) ? "-C" : "-P");
+		else
+			add(call, view_find(call->status, "packages", *name) ? "--package" : "-P");
 		add(call, *name);
 	}
 	code = finish_without_operands(call, "cmcheckconf");

@@ -130,14 +130,14 @@ const struct cmd_verb cmd_verbs[] = {
 	"  tocsin standby n2   before n2 is patched and rebooted\n",
 	} },
 	{ "check", "check the nodes and the configuration, or files",
-	  " -C -P -p --keywords ", verb_check, {
+	  " -C -P -p --package --keywords ", verb_check, {
 	.usage = "[-v] [PACKAGE|FILE]...",
 	.text =
-	"Checks cluster and package files on all nodes, and changes nothing. Without a file it\n"
-	"checks the nodes against all that is installed, which includes PACKAGE. It calls\n"
+	"Checks installed packages, or cluster and package files, on all nodes, and changes\n"
+	"nothing. Without any it checks the nodes against all that is installed. It calls\n"
 	"cmcheckconf, and takes its other options, too.\n"
 	"\n"
-	"  -v  say what was checked; without a file, tick off the checklist for production\n",
+	"  -v  say what was checked; without a name, tick off the checklist for production\n",
 	.examples =
 	"  tocsin check\n"
 	"  tocsin check web.conf   the same as cmcheckconf -P web.conf\n",
