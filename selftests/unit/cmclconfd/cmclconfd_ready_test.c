@@ -61,8 +61,8 @@ static void pv_without_reservations(void **state)
 
 	clconfd_check_packages(&(struct clconfd_check){
 		.daemon = &daemon, .conf = &conf, .parts = CLCONFD_ALL, .faults = faults });
-	standby = clconfd_standby_check(&daemon, &conf, conf.package, false);
-	owner = clconfd_standby_check(&daemon, &conf, conf.package, true);
+	standby = clconfd_standby_check(&daemon, &conf, conf.package, false, CLCONFD_ALL);
+	owner = clconfd_standby_check(&daemon, &conf, conf.package, true, CLCONFD_ALL);
 	shutdown(listener, SHUT_RDWR);
 	pthread_join(thread, NULL);
 	close(listener);

@@ -102,6 +102,9 @@ static void run_verify(struct ipc_job *job)
 	}
 	scope = named ? clconfd_scope_find(&room, clconfd_of(job), conf, named) : NULL;
 	faults = clconfd_verify(clconfd_of(job), conf, scope, CLCONFD_ALL);
+	/* The list of problems must agree with a check of installed packages. */
+	for (size_t i = 0; scope && scope->installed && i < json_array_size(named); i++)
+		clconfd_standby_renew(json_string_value(json_array_get(named, i)));
 	clconfd_lun_verify(clconfd_of(job), conf, faults);
 	clconfd_twins(clconfd_of(job), conf, scope,
 		      json_is_true(json_object_get(job->args, "returning")), faults);

@@ -82,7 +82,7 @@ const struct clconfd_scope *clconfd_scope_find(struct clconfd_scope *scope,
 	memset(scope, 0, sizeof(*scope));
 	json_array_foreach(named, at, name)
 		include(&search, json_string_value(name) ?: "");
-	conf_diff(old, conf, change_take, &search);
+	scope->installed = !conf_diff(old, conf, change_take, &search);
 	for (u16 i = 0; i < conf->package_count; i++)
 		scope->package[i] |= is_affected(&search, old, &conf->package[i]);
 	monitors_compare(&search, old);

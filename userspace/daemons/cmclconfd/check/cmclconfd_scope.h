@@ -5,10 +5,14 @@
 
 #include "cmclconfd.h"
 
-/* By their places in the new configuration. A scope of NULL has everything. */
+/*
+ * By their places in the new configuration. A scope of NULL has everything.
+ * @installed: nothing changes, so the scope has only the named packages
+ */
 struct clconfd_scope {
 	bool package[CONF_PACKAGES_MAX];
 	bool monitor[CONF_RESOURCES_MAX];
+	bool installed;
 };
 
 /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Let cmservice check the units and OCF agents of a package on this node. */
 #include "cmclconfd_hazard.h"
+#include "cmclconfd_verdict.h"
 #include "cmclconfd_verify.h"
 
 #include <stdlib.h>
@@ -50,16 +51,58 @@ static void account_note(const struct assist_package *package, char *line, json_
 						"package", package->name, "text", line, "id", id));
 }
 
-static void check(const struct assist_package *package, u16 word, bool depends, bool accounts,
-		  bool failover, json_t *faults)
+static void findings_take(const struct assist_package *package, const char *service, char *output,
+			  bool failover, json_t *faults)
 {
-	const struct assist_run run = { .service = assist_step_value(package, word, "service") };
+	char *line;
+
+	while ((line = strsep(&output, "\n"))) {
+		const char *severity = strsep(&line, " ");
+
+		if (!line || !strcmp(severity, CLCONFD_VERDICT_SOURCE))
+			continue;
+		if (!strcmp(severity, "account"))
+			account_note(package, line, faults);
+		else
+			say(faults, strcmp(severity, "error") ? "warning" : "error",
+			    "package %s: service %s: %s", package->name, service, line);
+		if (!strcmp(severity, "hazard") ||
+		    (failover && !strcmp(severity, "failover-hazard")))
+			clconfd_hazard_mark(faults, package->name);
+		if (!strcmp(severity, "unready"))
+			json_object_update_new(json_array_get(faults, json_array_size(faults) - 1),
+					       utf8_pack("{s:b,s:b}", "no_takeover", true,
+							 "no_move", true));
+	}
+}
+
+/* Return: what cmservice prints, for the caller to free; NULL after a fault. */
+static char *helper_ask(const struct assist_package *package, const char *service, char **env,
+			json_t *faults)
+{
 	struct child_run child = { .timeout_ns = 80 * BASE_NS_PER_S, .output_max = 1 << 18 };
-	char helper[BASE_PATH_MAX], **env = assist_environment_make(package, &run), *rest, *line;
+	char helper[BASE_PATH_MAX];
 	const char *const argv[] = { helper, "--validate", NULL };
 	int code;
 
 	assist_helper_path(helper, sizeof(helper));
+	code = env ? child_exec(&child, argv, (const char *const *)env) : -ENOMEM;
+	if (!code)
+		return child.output;
+	say(faults, "error", "package %s: service %s cannot be checked: %s: %s", package->name,
+	    service, helper, code < 0 ? strerror(-code) : child.said);
+	free(child.output);
+	return NULL;
+}
+
+static void check(const struct assist_package *package, u16 word, unsigned int parts, bool depends,
+		  bool accounts, bool failover, json_t *faults)
+{
+	const struct assist_run run = { .service = assist_step_value(package, word, "service") };
+	const char *unit = assist_step_detail(package, word, "service_unit");
+	char **env = assist_environment_make(package, &run), *output = NULL;
+	struct clconfd_question question = { 0 };
+
 	assist_environment_service(&env, package, word);
 	if (depends || has_forerunner(package, word, CONF_STORAGE_DATA))
 		assist_environment_add(&env, ASSIST_DETAIL "storage=yes");
@@ -67,39 +110,28 @@ static void check(const struct assist_package *package, u16 word, bool depends, 
 		assist_environment_add(&env, ASSIST_DETAIL "mounts=yes");
 	if (accounts)
 		assist_environment_add(&env, ASSIST_DETAIL "accounts=yes");
-	code = env ? child_exec(&child, argv, (const char *const *)env) : -ENOMEM;
-	if (code)
-		say(faults, "error", "package %s: service %s cannot be checked: %s: %s",
-		    package->name, run.service, helper, code < 0 ? strerror(-code) : child.said);
-	rest = code ? NULL : child.output;
-	while ((line = strsep(&rest, "\n"))) {
-		const char *severity = strsep(&line, " ");
-
-		if (line && !strcmp(severity, "account"))
-			account_note(package, line, faults);
-		else if (line)
-			say(faults, strcmp(severity, "error") ? "warning" : "error",
-			    "package %s: service %s: %s", package->name, run.service, line);
-		if (line && (!strcmp(severity, "hazard") ||
-			     (failover && !strcmp(severity, "failover-hazard"))))
-			clconfd_hazard_mark(faults, package->name);
-		if (line && !strcmp(severity, "unready"))
-			json_object_update_new(json_array_get(faults, json_array_size(faults) - 1),
-					       utf8_pack("{s:b,s:b}", "no_takeover", true,
-							 "no_move", true));
+	if (unit && env)
+		question = clconfd_verdict_question(unit, env);
+	if (question.unit && !(parts & CLCONFD_FRESH))
+		output = clconfd_verdict_recall(&question);
+	if (!output) {
+		output = helper_ask(package, run.service, env, faults);
+		if (question.unit)
+			clconfd_verdict_keep(&question, output);
 	}
-	free(child.output);
+	findings_take(package, run.service, output, failover, faults);
+	free(output);
 	assist_environment_free(env);
 }
 
-void clconfd_services(const struct assist_package *package, bool agents, bool depends,
+void clconfd_services(const struct assist_package *package, unsigned int parts, bool depends,
 		      bool accounts, bool failover, json_t *faults)
 {
 	for (u16 at = assist_step_next(package, -1); at < package->word_count;
 	     at = assist_step_next(package, at))
 		if (assist_step_detail(package, at, "service_unit") ||
-		    (agents && assist_step_detail(package, at, "ocf_agent")))
-			check(package, at, depends, accounts, failover, faults);
+		    (parts & CLCONFD_SCRIPTS && assist_step_detail(package, at, "ocf_agent")))
+			check(package, at, parts, depends, accounts, failover, faults);
 }
 
 /* @arg: for each agent false if it is used once, true if more often, or its answer */

@@ -13,65 +13,70 @@
 #include "cmclconfd_store.h"
 #include "cmclconfd_tree.h"
 #include "cmclconfd_upkeep.h"
+#include "cmclconfd_verdict.h"
 #include "cmclconfd_verify.h"
 #include "cmclconfd_watch.h"
 
 #include <pthread.h>
 #include <semaphore.h>
-#include <stdatomic.h>
 #include <stdlib.h>
 #include <sys/resource.h>
+#include <bytes/bytes_sum.h>
 #include <conf/conf_item.h>
+#include <conf/conf_print.h>
+#include <log/spool.h>
 #include <status/reports.h>
 #include <unistd.h>
 
 #define LOOK_NS		(5 * BASE_NS_PER_S)
 /* While the node is no member, or in standby: a failback waits for the first turn after that. */
 #define JOIN_NS		(1 * BASE_NS_PER_S)
-/* Checks are repeated that often, unless they would take more than one part in SHARE of a CPU. */
-#define OFTEN_NS	(20 * BASE_NS_PER_S)
-#define SHARE		50
-#define AGAIN_NS	(3600 * BASE_NS_PER_S)
-/* After an error, so that the problem goes soon after it is fixed. */
-#define SOON_NS		(60 * BASE_NS_PER_S)
+/* The sweep checks all packages, for what sends no event: after LOOK_NS for each, within these. */
+#define SWEEP_NS_MIN	(20 * BASE_NS_PER_S)
+#define SWEEP_NS_MAX	(80 * BASE_NS_PER_S)
+/* A sweep examines the disks of so many packages, in turn. */
+#define SWEEP_DISKS	16
+#define FORGET_NS	(3600 * BASE_NS_PER_S)
 /* An agreement of the files is renewed in each turn, and expires if this thread hangs. */
 #define AGREED_TURNS	3
-/* While more packages than this start or halt, the move of a package makes no check due. */
-#define BUSY_PACKAGES	8
+#define PRINTED_MAX	(2 * CONF_TEXTS_MAX)
 #define NICE		10
 /* It changes with most calls of "systemctl disable", which may also remove an alias. */
 #define ENABLED_UNITS	"/etc/systemd/system/multi-user.target.wants"
 
 /*
  * @findings: by package; @complete: each has had its turn since this daemon started;
- * @waits: see clconfd_agree_turn(); @synced: see clconfd_trees()
+ * @waits: see clconfd_agree_turn(); @synced: see clconfd_trees();
+ * @renew: a set of packages that are due; "" stands for all
  */
 static struct {
 	pthread_mutex_t lock;
-	json_t *findings, *local_accounts, *waits, *synced;
+	json_t *findings, *local_accounts, *waits, *synced, *renew;
 	bool complete;
-	atomic_bool renew;
-	bool started;
 	sem_t wake;
 } shared = { .lock = PTHREAD_MUTEX_INITIALIZER };
 
 /**
  * struct standby - the thread's own
- * @plans: by package of this node: files to watch, their stamp at the last check, here (it was
- *	on this node then), failed, due_ns, untold (cmcld lacks the verdict), accounts
- *	(see clconfd_accounts_matter())
+ * @plans: by package of this node: definition (a digest), files to watch, their stamp at the last
+ *	check, here (it was on this node then), failed, due_ns, untold (cmcld lacks the verdict),
+ *	accounts (see clconfd_accounts_matter()), unsettled (it was in the last turn), skips_disks
+ *	(in this sweep)
  * @synced: a plan with files, stamp and due_ns for the paths that cmsync has copied
  * @agreed: see struct clconfd_agree
+ * @events_stamp: of the cluster's events, when the status was last fetched
+ * @sweep_ns, @forget_ns: the times of the next sweep, and of clconfd_verdicts_forget()
+ * @sweeps: how many there were
+ * @joined_ns: when this node was first seen as a member; 0: it is none
  * @has_choice: a failback or a preference may move a package to this node
- * @busy: see BUSY_PACKAGES
- * @conf: loaded only for a round in which something is due
+ * @status, @conf: loaded only for a turn in which something is to do
  * @incarnation: of this node's cmcld
  */
 struct standby {
 	const struct clconfd *daemon;
-	u64 conf_stamp;
+	u64 conf_stamp, events_stamp, sweep_ns, forget_ns, sweeps, joined_ns;
 	json_t *plans, *synced, *status, *agreed;
-	bool has_choice, busy;
+	bool has_choice;
 	struct conf *conf;
 	char incarnation[CLCONFD_ID_MAX];
 };
@@ -185,10 +190,13 @@ void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
 	ipc_reply_result(request, answer);
 }
 
-void clconfd_standby_renew(void)
+void clconfd_standby_renew(const char *package)
 {
-	if (shared.started && !atomic_exchange(&shared.renew, true))
+	pthread_mutex_lock(&shared.lock);
+	if (shared.renew && !json_object_size(shared.renew))
 		sem_post(&shared.wake);
+	utf8_object_set_new(shared.renew, package ?: "", json_true());
+	pthread_mutex_unlock(&shared.lock);
 }
 
 /* ---- plans ---- */
@@ -214,15 +222,34 @@ static json_t *files_to_watch(const struct standby *standby, const struct conf_p
 	return files;
 }
 
-/* cmapplyconf has just checked what changes, so a new configuration makes few packages due. */
-static void plans_update(struct standby *standby)
+/* Makes @plan due if the definition of its package has changed. Return: @plan. */
+static json_t *plan_update(const struct standby *standby, const struct conf_package *package,
+			   json_t *plan)
+{
+	static char text[PRINTED_MAX];
+	int length = conf_print_package(standby->conf, package, text, sizeof(text));
+	json_int_t definition = (json_int_t)bytes_fnv64(0, text, length < 0 ? 0 : (size_t)length);
+
+	if (length > 0 && definition == base_json_int(plan, "definition") &&
+	    !base_json_flag(plan, "failed"))
+		return plan;
+	json_object_del(plan, "due_ns");
+	json_object_update_new(plan, utf8_pack(
+		"{s:I, s:o, s:b}", "definition", definition,
+		"files", files_to_watch(standby, package),
+		"accounts", clconfd_accounts_matter(standby->conf, package)));
+	return plan;
+}
+
+/* Return: the configuration has changed. */
+static bool plans_update(struct standby *standby)
 {
 	u64 stamp = clconfd_watch_stamp(clconfd_etc(standby->daemon, "cmclconfig"));
 	const struct conf_node *self;
 	json_t *plans;
 
 	if (stamp == standby->conf_stamp)
-		return;
+		return false;
 	standby->conf_stamp = stamp;
 	self = conf_load(standby);
 	plans = json_object();
@@ -234,14 +261,50 @@ static void plans_update(struct standby *standby)
 		if (!clconfd_runs_on(package, self))
 			continue;
 		standby->has_choice |= clconfd_agree_matters(package);
-		plan = plan && !base_json_flag(plan, "failed") ? json_incref(plan) : json_object();
-		json_object_set_new(plan, "files", files_to_watch(standby, package));
-		json_object_set_new(plan, "accounts",
-				    json_boolean(clconfd_accounts_matter(standby->conf, package)));
-		utf8_object_set_new(plans, package->name, plan);
+		utf8_object_set_new(plans, package->name, plan_update(
+			standby, package, json_incref(plan) ?: json_object()));
 	}
 	json_decref(standby->plans);
 	standby->plans = plans;
+	return true;
+}
+
+/* Makes the plans due that were asked for, or with @all each of them. */
+static void plans_renew(struct standby *standby, bool all)
+{
+	const char *name;
+	json_t *plan;
+
+	pthread_mutex_lock(&shared.lock);
+	all |= !!json_object_get(shared.renew, "");
+	json_object_foreach(standby->plans, name, plan)
+		if (all || json_object_get(shared.renew, name))
+			json_object_del(plan, "due_ns");
+	json_object_clear(shared.renew);
+	pthread_mutex_unlock(&shared.lock);
+	if (all)
+		json_object_del(standby->synced, "due_ns");
+}
+
+/* All plans become due together, and so share one status and one reading of the configuration. */
+static void sweep_plan(struct standby *standby)
+{
+	u64 now_ns = base_clock_ns(), wait_ns = LOOK_NS * json_object_size(standby->plans);
+	u64 turns = (json_object_size(standby->plans) + SWEEP_DISKS - 1) / SWEEP_DISKS, at;
+	const char *name;
+	json_t *plan;
+
+	if (now_ns < standby->sweep_ns)
+		return;
+	at = standby->sweeps++;
+	json_object_foreach(standby->plans, name, plan)
+		json_object_set_new(plan, "skips_disks", json_boolean(at++ % turns));
+	wait_ns = wait_ns < SWEEP_NS_MIN ? SWEEP_NS_MIN : wait_ns;
+	standby->sweep_ns = now_ns + (wait_ns < SWEEP_NS_MAX ? wait_ns : SWEEP_NS_MAX);
+	if (now_ns < standby->forget_ns)
+		return;
+	standby->forget_ns = now_ns + FORGET_NS;
+	clconfd_verdicts_forget();
 }
 
 static json_int_t files_stamp(const json_t *plan)
@@ -253,6 +316,13 @@ static json_int_t files_stamp(const json_t *plan)
 	json_array_foreach(json_object_get(plan, "files"), at, path)
 		stamp = stamp * 1000003 + clconfd_watch_stamp(json_string_value(path)) + 1;
 	return (json_int_t)(stamp >> 1);
+}
+
+/* @stamp: of its files now */
+static bool is_due(const json_t *plan, json_int_t stamp)
+{
+	return base_clock_ns() >= (u64)base_json_int(plan, "due_ns") ||
+	       stamp != base_json_int(plan, "stamp");
 }
 
 /* ---- checking ---- */
@@ -273,40 +343,17 @@ static enum place place_of(const json_t *status, const char *name)
 	return PLACE_UNSETTLED;
 }
 
+static bool has_events(const struct standby *standby)
+{
+	return standby->events_stamp != clconfd_watch_stamp(clconfd_run(standby->daemon,
+									SPOOL_NAME));
+}
+
 static void status_update(struct standby *standby, u64 *pause_ns)
 {
-	const json_t *package;
-	size_t at, count = 0;
-
+	standby->events_stamp = clconfd_watch_stamp(clconfd_run(standby->daemon, SPOOL_NAME));
 	json_decref(standby->status);
 	standby->status = clconfd_watch_status(standby->daemon, pause_ns);
-	json_array_foreach(json_object_get(standby->status, "packages"), at, package)
-		count += base_json_is(package, "state", "starting") ||
-			 base_json_is(package, "state", "halting");
-	standby->busy = count > BUSY_PACKAGES;
-}
-
-/* Of this thread, and of the daemon's children. */
-static u64 cpu_ns(void)
-{
-	struct rusage used[2];
-	u64 us = 0;
-
-	getrusage(RUSAGE_THREAD, &used[0]);
-	getrusage(RUSAGE_CHILDREN, &used[1]);
-	for (int i = 0; i < 2; i++)
-		us += (u64)(used[i].ru_utime.tv_sec + used[i].ru_stime.tv_sec) * 1000000 +
-		      (u64)(used[i].ru_utime.tv_usec + used[i].ru_stime.tv_usec);
-	return us * 1000;
-}
-
-static json_int_t due_ns(const struct standby *standby, u64 cost_ns, bool failed)
-{
-	u64 wait_ns = cost_ns * SHARE * (json_object_size(standby->plans) ?: 1);
-	u64 most_ns = failed ? SOON_NS : AGAIN_NS;
-
-	wait_ns = wait_ns < OFTEN_NS ? OFTEN_NS : wait_ns;
-	return (json_int_t)(base_clock_ns() + (wait_ns < most_ns ? wait_ns : most_ns));
 }
 
 static void tell(const struct standby *standby, const char *name, json_t *plan)
@@ -316,6 +363,17 @@ static void tell(const struct standby *standby, const char *name, json_t *plan)
 		json_object_del(plan, "untold");
 }
 
+/* What the check of a due plan has to include. @stamp: of its files now */
+static unsigned int parts_of(const json_t *plan, json_int_t stamp, bool here)
+{
+	if (json_object_get(plan, "stamp") && stamp != base_json_int(plan, "stamp"))
+		return CLCONFD_ALL;
+	if (json_object_get(plan, "due_ns") && base_json_flag(plan, "skips_disks") &&
+	    base_json_flag(plan, "here") == here && !base_json_flag(plan, "failed"))
+		return CLCONFD_ALL & ~(CLCONFD_FRESH | CLCONFD_DISKS);
+	return CLCONFD_ALL & ~CLCONFD_FRESH;
+}
+
 /* Return: it has taken its turn. */
 static bool check_if_due(struct standby *standby, const char *name, json_t *plan)
 {
@@ -323,37 +381,38 @@ static bool check_if_due(struct standby *standby, const char *name, json_t *plan
 	json_int_t stamp = place == PLACE_UNSETTLED ? 0 : files_stamp(plan);
 	const struct conf_package *package;
 	const struct conf_node *self;
-	u64 pause_ns = 0, begin_ns;
 	json_t *findings;
-	bool failed;
+	bool failed, news;
+	u64 pause_ns = 0;
 
+	json_object_set_new(plan, "unsettled", json_boolean(place == PLACE_UNSETTLED));
 	/* After a start that has worked, only a former error or the accounts in use can be news. */
 	if (place == PLACE_HERE && !base_json_flag(plan, "failed") &&
 	    !base_json_flag(plan, "accounts"))
 		json_object_set_new(plan, "here", json_true());
 	if (place == PLACE_UNSETTLED ||
-	    (base_clock_ns() < (u64)base_json_int(plan, "due_ns") &&
-	     stamp == base_json_int(plan, "stamp") &&
-	     (standby->busy || base_json_flag(plan, "here") == (place == PLACE_HERE))))
+	    (!is_due(plan, stamp) && base_json_flag(plan, "here") == (place == PLACE_HERE)))
 		return false;
 	self = conf_load(standby);
 	package = self ? conf_package_by_name(standby->conf, name) : NULL;
 	if (!package)
 		return false;
-	begin_ns = cpu_ns();
 	findings = clconfd_standby_check(standby->daemon, standby->conf, package,
-					 place == PLACE_HERE);
+					 place == PLACE_HERE,
+					 parts_of(plan, stamp, place == PLACE_HERE));
 	failed = base_json_int(findings, "errors");
-	if (failed)
+	news = failed != base_json_flag(plan, "failed");
+	if (failed && (news || has_events(standby)))
 		status_update(standby, &pause_ns);
 	if (place_of(standby->status, name) != place) {
 		json_decref(findings);
 		return true;
 	}
+	if (failed || news || !json_object_get(plan, "due_ns"))
+		json_object_set_new(plan, "untold", json_true());
 	json_object_update_new(plan, utf8_pack(
-		"{s:I, s:b, s:b, s:b, s:I}", "stamp", stamp, "here", place == PLACE_HERE,
-		"failed", failed, "untold", true,
-		"due_ns", due_ns(standby, cpu_ns() - begin_ns, failed)));
+		"{s:I, s:b, s:b, s:I}", "stamp", stamp, "here", place == PLACE_HERE,
+		"failed", failed, "due_ns", (json_int_t)standby->sweep_ns));
 	/* A unit may have got another drop-in. */
 	json_object_set_new(plan, "files", files_to_watch(standby, package));
 	if (failed)
@@ -363,27 +422,20 @@ static bool check_if_due(struct standby *standby, const char *name, json_t *plan
 }
 
 /* Reads the paths that cmsync has copied, if they have changed or are due. */
-static void synced_check(struct standby *standby, bool renew)
+static void synced_check(struct standby *standby)
 {
 	json_int_t stamp = files_stamp(standby->synced);
 	json_t *files, *trees;
-	u64 begin_ns;
 
-	if (!renew && stamp == base_json_int(standby->synced, "stamp") &&
-	    base_clock_ns() < (u64)base_json_int(standby->synced, "due_ns"))
+	if (!is_due(standby->synced, stamp) || !conf_load(standby))
 		return;
-	if (!conf_load(standby))
-		return;
-	begin_ns = cpu_ns();
 	files = json_array();
 	clconfd_trees_watch(standby->daemon, standby->conf, NULL, files);
 	json_object_set_new(standby->synced, "files", files);
 	stamp = files_stamp(standby->synced);
 	trees = clconfd_trees(standby->daemon, standby->conf, NULL);
 	json_object_update_new(standby->synced, utf8_pack(
-		"{s:I, s:I}", "stamp", stamp, "due_ns", !json_object_size(trees) ?
-		(json_int_t)(base_clock_ns() + AGAIN_NS) :
-		due_ns(standby, cpu_ns() - begin_ns, false)));
+		"{s:I, s:I}", "stamp", stamp, "due_ns", (json_int_t)standby->sweep_ns));
 	pthread_mutex_lock(&shared.lock);
 	json_decref(shared.synced);
 	shared.synced = trees;
@@ -426,27 +478,47 @@ static void files_compare(struct standby *standby, u64 pause_ns)
 	pthread_mutex_unlock(&shared.lock);
 }
 
+/* Is a turn worth the status, which grows with the cluster? Much settles just after a join. */
+static bool has_work(const struct standby *standby)
+{
+	const char *name;
+	json_t *plan;
+
+	if (!standby->joined_ns || base_clock_ns() < standby->joined_ns + SWEEP_NS_MIN ||
+	    standby->has_choice || has_events(standby))
+		return true;
+	json_object_foreach(standby->plans, name, plan)
+		if (base_json_flag(plan, "untold") || base_json_flag(plan, "unsettled") ||
+		    is_due(plan, files_stamp(plan)))
+			return true;
+	return is_due(standby->synced, files_stamp(standby->synced));
+}
+
 static void turn(struct standby *standby, u64 *pause_ns)
 {
-	bool renew = atomic_exchange(&shared.renew, false);
+	bool changed = plans_update(standby);
 	u64 status_ns = base_clock_ns();
 	const char *name;
 	json_t *plan;
 
+	plans_renew(standby, false);
+	if (!changed && !has_work(standby))
+		return;
 	status_update(standby, pause_ns);
 	if (!reports_is_member(standby->status)) {
+		standby->joined_ns = 0;
 		*pause_ns = *pause_ns > LOOK_NS ? *pause_ns : JOIN_NS;
 		return;
 	}
 	clconfd_proofs_fetch(standby->daemon, standby->status);
-	plans_update(standby);
-	if (has_joined(standby) || renew)
-		json_object_foreach(standby->plans, name, plan)
-			json_object_del(plan, "due_ns");
+	if (has_joined(standby))
+		plans_renew(standby, true);
+	standby->joined_ns = standby->joined_ns ?: status_ns;
+	sweep_plan(standby);
 	json_object_foreach(standby->plans, name, plan) {
 		/* Checks take their time, and meanwhile the packages move. */
 		if (!check_if_due(standby, name, plan) ||
-		    base_clock_ns() - status_ns < *pause_ns / 10)
+		    base_clock_ns() - status_ns < *pause_ns / 10 || !has_events(standby))
 			continue;
 		status_update(standby, pause_ns);
 		status_ns = base_clock_ns();
@@ -456,7 +528,7 @@ static void turn(struct standby *standby, u64 *pause_ns)
 		tell(standby, name, plan);
 	publish_only(standby->plans);
 	files_compare(standby, *pause_ns);
-	synced_check(standby, renew);
+	synced_check(standby);
 	if (standby->has_choice && *pause_ns == LOOK_NS &&
 	    base_json_flag(self_of(standby->status), "standby"))
 		*pause_ns = JOIN_NS;
@@ -490,6 +562,6 @@ static void *run(void *arg)
 int clconfd_standby_start(struct clconfd *daemon)
 {
 	shared.findings = json_object();
-	shared.started = !sem_init(&shared.wake, 0, 0);
+	shared.renew = sem_init(&shared.wake, 0, 0) ? NULL : json_object();
 	return clconfd_watch_thread(run, daemon);
 }

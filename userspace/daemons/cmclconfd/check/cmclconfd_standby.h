@@ -8,8 +8,8 @@
 /* Return: 0 or -errno. */
 int clconfd_standby_start(struct clconfd *daemon);
 
-/* Lets it check all packages now. Any thread; it does not wait. */
-void clconfd_standby_renew(void);
+/* Lets it check @package now; NULL: all. Any thread; it does not wait. */
+void clconfd_standby_renew(const char *package);
 
 /* The operation "standby": the last findings, at once; see clconfd_standby_fresh() for "fresh". */
 void clconfd_standby(struct ipc_request *request, json_t *args, void *arg);
@@ -27,9 +27,10 @@ json_t *clconfd_standby_fresh(const struct clconfd *daemon, const struct conf *c
 /**
  * clconfd_standby_check - the findings for one package, as in the answer to "standby"
  * @here: it is on this node, so its disks, scripts and agents are left alone
+ * @parts: enum clconfd_part; here CLCONFD_DISKS looks for the accounts that use its file systems
  */
 json_t *clconfd_standby_check(const struct clconfd *daemon, const struct conf *conf,
-			      const struct conf_package *package, bool here);
+			      const struct conf_package *package, bool here, unsigned int parts);
 
 /* Gives the verdict to cmcld, for placement. Return: false if that has to be repeated. */
 bool clconfd_standby_tell(const struct clconfd *daemon, const char *package, bool ready);

@@ -60,11 +60,11 @@ static json_t *summary_of(const struct conf_package *package, const json_t *faul
 }
 
 json_t *clconfd_standby_check(const struct clconfd *daemon, const struct conf *conf,
-			      const struct conf_package *package, bool here)
+			      const struct conf_package *package, bool here, unsigned int parts)
 {
 	json_auto_t *faults = json_array(), *accounts = NULL;
 	struct clconfd_check check = {
-		daemon, conf, package, NULL, CLCONFD_ALL & ~CLCONFD_DISK_ADVICE, faults, NULL,
+		daemon, conf, package, NULL, parts & ~CLCONFD_DISK_ADVICE, faults, NULL,
 	};
 	json_t *findings;
 
@@ -76,7 +76,7 @@ json_t *clconfd_standby_check(const struct clconfd *daemon, const struct conf *c
 	clconfd_check_packages(&check);
 	findings = summary_of(package, faults);
 	clconfd_digest_add(findings, daemon, conf, package);
-	accounts = clconfd_accounts_used(&check, here);
+	accounts = clconfd_accounts_used(&check, here && parts & CLCONFD_DISKS);
 	json_object_set(findings, "accounts", json_object_get(accounts, package->name));
 	return findings;
 }

@@ -23,6 +23,8 @@ static void warnings_raise(json_t *faults)
 			json_object_set_new(fault, "severity", utf8_string("error"));
 }
 
+/* After this time the request begins no further package, so that its answer comes in time. */
+#define BEGIN_NS		(20 * BASE_NS_PER_S)
 #define CHECK_NS		(90 * BASE_NS_PER_S)
 /* OCF_ERR_INSTALLED. After any other failure nothing is known against the move. */
 #define EXIT_LACKS		5
@@ -73,34 +75,53 @@ static void promotion_check(const struct conf *conf, const struct conf_package *
 	free(child.output);
 }
 
-static void run_target(struct ipc_job *job)
+static void target_check(const struct clconfd *daemon, const struct conf *conf,
+			 const struct conf_package *package, unsigned int parts, json_t *all)
 {
-	struct clconfd *daemon = clconfd_of(job);
-	const char *name = base_json_text(job->args, "package"), *reason;
-	const struct conf_package *package = NULL;
-	struct conf *conf = malloc(sizeof(*conf));
-	json_t *faults;
+	json_auto_t *faults = json_array();
 
-	if (conf && !conf_decode(conf, job->data, job->size, &reason))
-		package = conf_package_by_name(conf, name);
-	if (!package) {
-		ipc_job_fail(job, ENOENT, "package %s is not configured there", name);
-		free(conf);
-		return;
-	}
-	faults = json_array();
 	clconfd_check_packages(&(struct clconfd_check){
-		.daemon = daemon, .conf = conf, .only = package, .parts = CLCONFD_ALL,
+		.daemon = daemon, .conf = conf, .only = package, .parts = parts,
 		.faults = faults });
 	warnings_raise(faults);
 	/* cmmovepkg then chooses another node. The standby check follows, and sees the repair. */
 	if (base_json_find(faults, "severity", "error")) {
-		clconfd_standby_tell(daemon, name, false);
-		clconfd_standby_renew();
+		clconfd_standby_tell(daemon, package->name, false);
+		clconfd_standby_renew(package->name);
 	}
 	/* The node stays ready: after a failure it is better than no primary. */
 	promotion_check(conf, package, faults);
-	job->result = utf8_pack("{s:o}", "faults", clconfd_verify_told(faults));
+	json_array_extend(all, faults);
+}
+
+/* The role of the user was compared with "package", so a list counts only without that. */
+static void run_target(struct ipc_job *job)
+{
+	json_t *one = json_object_get(job->args, "package");
+	json_auto_t *names = one ? utf8_pack("[O]", one) :
+			     json_incref(json_object_get(job->args, "packages"));
+	json_auto_t *faults = json_array();
+	struct conf *conf = malloc(sizeof(*conf));
+	u64 until_ns = base_clock_ns() + BEGIN_NS;
+	const char *reason;
+	bool known = conf && !conf_decode(conf, job->data, job->size, &reason);
+	size_t count = 0;
+
+	do {
+		const char *name = json_string_value(json_array_get(names, count)) ?: "";
+		const struct conf_package *package = known ? conf_package_by_name(conf, name) :
+							     NULL;
+
+		if (package)
+			target_check(clconfd_of(job), conf, package,
+				     one ? CLCONFD_ALL : CLCONFD_ALL & ~CLCONFD_FRESH, faults);
+		else
+			ipc_job_fail(job, ENOENT, "package %s is not configured there", name);
+	} while (!job->error && ++count < json_array_size(names) && base_clock_ns() < until_ns);
+	if (!job->error)
+		job->result = utf8_pack("{s:o, s:i}", "faults",
+					clconfd_verify_told(json_incref(faults)), "checked",
+					(int)count);
 	free(conf);
 }
 
@@ -112,7 +133,8 @@ void clconfd_target(struct ipc_request *request, json_t *args, void *arg)
 	ssize_t size;
 	char *data;
 
-	if (!clconfd_args(request, args, "{s:s}", "package", &package))
+	if (!json_array_size(json_object_get(args, "packages")) &&
+	    !clconfd_args(request, args, "{s:s}", "package", &package))
 		return;
 	size = clconfd_store_current(arg, &data, &head, &reason);
 	if (size < 0) {

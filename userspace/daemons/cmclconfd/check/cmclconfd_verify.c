@@ -346,12 +346,13 @@ static bool needs_others(const struct conf_package *package)
 
 /* In the environment in which the scripts are run, but for what a run adds. */
 static void validate_package(struct verify *verify, const struct conf_package *package,
-			     bool scripts)
+			     unsigned int parts)
 {
 	struct assist_package *filled = malloc(sizeof(*filled) + ASSIST_MESSAGE_MAX);
 	const struct assist_run none = { 0 };
 	const struct conf_item *item = NULL;
 	char **env = NULL;
+	bool scripts;
 
 	if (filled &&
 	    !assist_package_fill(filled, verify->conf, (u16)(package - verify->conf->package),
@@ -360,14 +361,14 @@ static void validate_package(struct verify *verify, const struct conf_package *p
 	if (!env)
 		say(verify, "error", "package %s: its scripts cannot be validated: not enough "
 		    "memory", package->name);
-	scripts = scripts && env;
+	scripts = parts & CLCONFD_SCRIPTS && env;
 	while (scripts && (item = conf_item_next(verify->conf, package, item, NULL)))
 		if (conf_item_is_script(item))
 			validate(verify, package, conf_text(verify->conf, item->value), env);
 	while (scripts && (item = conf_item_next(verify->conf, package, item, "module_name")))
 		validate_module(verify, package, filled, conf_text(verify->conf, item->value));
 	if (env)
-		clconfd_services(filled, scripts, needs_others(package),
+		clconfd_services(filled, parts, needs_others(package),
 				 clconfd_accounts_matter(verify->conf, package),
 				 package->type == CONF_FAILOVER, verify->faults);
 	if (env && verify->member)
@@ -384,9 +385,11 @@ const struct conf_package *clconfd_check_next(const struct clconfd_check *check,
 	const struct conf *conf = check->conf;
 	const struct conf_node *self = conf_node_by_name(conf, check->daemon->options.node);
 
+	if (check->only)
+		return !package && self && clconfd_runs_on(check->only, self) ? check->only : NULL;
 	for (package = package ? package + 1 : conf->package;
 	     self && package < conf->package + conf->package_count; package++)
-		if ((!check->only || package == check->only) && clconfd_runs_on(package, self) &&
+		if (clconfd_runs_on(package, self) &&
 		    (!check->scope || check->scope->package[package - conf->package]))
 			return package;
 	return NULL;
@@ -409,7 +412,7 @@ void clconfd_check_packages(const struct clconfd_check *check)
 		clconfd_reserve(check);
 	}
 	while (check->parts & CLCONFD_SERVICES && (package = clconfd_check_next(check, package)))
-		validate_package(&verify, package, check->parts & CLCONFD_SCRIPTS);
+		validate_package(&verify, package, check->parts);
 }
 
 static void check_space(struct verify *verify, const struct clconfd *daemon)

@@ -14,6 +14,7 @@ enum clconfd_part {
 	CLCONFD_DISK_ADVICE	= 0x04,	/* with DISKS: costly scans that find only warnings */
 	CLCONFD_SERVICES	= 0x08,	/* units */
 	CLCONFD_SCRIPTS		= 0x10,	/* with SERVICES: scripts and agents are called */
+	CLCONFD_FRESH		= 0x20,	/* with SERVICES: no kept verdict is used */
 	CLCONFD_ALL		= 0xff,
 };
 
@@ -47,7 +48,7 @@ const struct conf_package *clconfd_check_next(const struct clconfd_check *check,
 json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf,
 		       const struct clconfd_scope *scope, unsigned int parts);
 
-/* The request "verify-package": the checks of one installed package on this node. */
+/* The request "verify-package": the checks of installed packages on this node. */
 void clconfd_target(struct ipc_request *request, json_t *args, void *arg);
 
 /* The two halves of CLCONFD_DISKS. The second asks cmlvmd about reservations and multipath. */
@@ -56,12 +57,12 @@ void clconfd_reserve(const struct clconfd_check *asked);
 /* Return: a new object with the fields "reservations" and "confirmed" of "production". */
 json_t *clconfd_reservations(const struct clconfd *daemon, const struct conf *conf);
 
-/* CLCONFD_SERVICES: the units of a package, and its OCF agents if @agents.
+/* CLCONFD_SERVICES: the units of a package, and with CLCONFD_SCRIPTS its OCF agents.
  * @depends: other packages run before it starts
  * @accounts: note their users and groups
  * @failover: it may run on only one node at a time */
 struct assist_package;
-void clconfd_services(const struct assist_package *package, bool agents, bool depends,
+void clconfd_services(const struct assist_package *package, unsigned int parts, bool depends,
 		      bool accounts, bool failover, json_t *faults);
 
 /* What a member has only while it runs: the daemons and subnets that a package's steps need. */

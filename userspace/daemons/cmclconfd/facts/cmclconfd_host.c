@@ -191,7 +191,7 @@ void clconfd_host(struct ipc_request *request, json_t *args, void *arg)
 
 	/* cmcheckconf examines this node: the list of problems must agree with it. */
 	if (!json_is_true(json_object_get(args, "boot_kernel")))
-		clconfd_standby_renew();
+		clconfd_standby_renew(NULL);
 	else
 		job.run = run_boot_kernel;
 	clconfd_job_start(&job);

@@ -3,6 +3,7 @@
 #include "cmservice_unit.h"
 
 #include <pwd.h>
+#include <stdio.h>
 #include <unistd.h>
 
 /* A program in another directory may come with the storage of this package, or of another one. */
@@ -72,4 +73,55 @@ void service_unit_needs_validate(struct service *service, bool strict)
 	relations_validate(service->unit, strict);
 	if (service_unit_lacks(service))
 		service_finding(strict, "%s", service->why);
+}
+
+/* ---- the files that the findings rest on ---- */
+
+static void source_print(const char *path)
+{
+	printf("source %s\n", path);
+}
+
+static void program_print(const struct unit_command *command, void *arg)
+{
+	if (is_of_system(command->path))
+		source_print(command->path);
+}
+
+static bool is_local(const char *user)
+{
+	FILE *file = fopen("/etc/passwd", "re");
+	const struct passwd *entry;
+
+	if (!file)
+		return false;
+	while ((entry = fgetpwent(file)) && strcmp(entry->pw_name, user))
+		continue;
+	fclose(file);
+	return entry;
+}
+
+void service_unit_sources_print(const char *unit, bool head)
+{
+	json_auto_t *drop_ins = json_object();
+	char guard[BASE_PATH_MAX];
+	struct unit_state state;
+	const char *user;
+
+	/* Each reload writes the guard anew. */
+	base_str_print(guard, sizeof(guard), UNIT_GUARD_DIR "/%s.d/" UNIT_DROP_IN, unit);
+	if (head)
+		source_print(guard);
+	service_bus_state(unit, &state);
+	/* Nothing tells where the link of an alias is. */
+	source_print(!strcmp(state.id, unit) || unit_is(unit, "@.service") ? state.fragment : "");
+	service_bus_list(unit, "DropInPaths", drop_ins);
+	each_unit(drop_ins, path)
+		if (strcmp(basename(path), UNIT_DROP_IN))
+			source_print(path);
+	service_bus_commands(unit, "ExecStart", program_print, NULL);
+	user = service_bus_property(unit, "User");
+	if (*user)
+		source_print(is_local(user) ? "/etc/passwd" : "");
+	fflush(stdout);
 }

@@ -70,6 +70,7 @@ static void required_walk(struct walk *walk, const char *parent)
 	json_auto_t *required = json_object(), *triggered = json_object();
 	struct unit_state own, state;
 
+	service_unit_sources_print(parent, !json_object_size(walk->seen));
 	utf8_object_set_new(walk->seen, parent, json_true());
 	if (service_bus_state(parent, &own) < 0)
 		return;

@@ -71,6 +71,11 @@ unsigned int service_isolations(void);
 bool service_unit_lacks(struct service *service);
 /* Print findings about that, and about the dependencies of a loaded unit. @strict: as errors */
 void service_unit_needs_validate(struct service *service, bool strict);
+/*
+ * Print "source PATH" for each file whose change may change the findings. PATH is empty for what
+ * no file stands for, such as a user from LDAP. @head: a package names the unit
+ */
+void service_unit_sources_print(const char *unit, bool head);
 
 /* cmservice_drop_in.c */
 /* An empty file beside the drop-in. */
