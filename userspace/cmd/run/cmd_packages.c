@@ -56,23 +56,32 @@ void cmd_packages_sort(const json_t *status, char **names, int count, bool halti
 	json_decref(known);
 }
 
-int cmd_package_check(const char *package, const char *node, const char *unchecked)
+/* @args: taken over. Return: 0 or -errno. */
+static int check_request(json_t *args, const char *what, const char *node, json_t **reply)
 {
-	struct ipc_call call = { .op = "verify-package", .timeout_ns = ANSWER_NS };
-	json_auto_t *reply = NULL;
+	const struct ipc_call call = {
+		.op = "verify-package", .args = args, .timeout_ns = ANSWER_NS,
+	};
+	int error;
+
+	cmd_progress("checking %s on %s", what, node);
+	error = cluster_request(node, "cmclconfd", &call, reply);
+	cmd_progress_end();
+	return error;
+}
+
+static int check_print(int error, const json_t *reply, const char *what, const char *node,
+		       const char *unchecked)
+{
 	const json_t *fault;
-	int error, code = CMD_OK;
+	int code = CMD_OK;
 	size_t at;
 
-	cmd_progress("checking %s on %s", package, node);
-	call.args = utf8_pack("{s:s}", "package", package);
-	error = cluster_request(node, "cmclconfd", &call, &reply);
-	cmd_progress_end();
 	if (error == -EACCES)
-		return cmd_error("%s could not be checked on %s: %s", package, node,
+		return cmd_error("%s could not be checked on %s: %s", what, node,
 				 json_string_value(reply) ?: strerror(-error));
 	if (error)
-		return cmd_error("%s could not be checked on %s (%s it unchecked): %s", package,
+		return cmd_error("%s could not be checked on %s (%s it unchecked): %s", what,
 				 node, unchecked, json_string_value(reply) ?: strerror(-error));
 	json_array_foreach(json_object_get(reply, "faults"), at, fault)
 		if (base_json_is(fault, "severity", "error"))
@@ -80,16 +89,64 @@ int cmd_package_check(const char *package, const char *node, const char *uncheck
 	return code;
 }
 
+int cmd_package_check(const char *package, const char *node, const char *unchecked)
+{
+	json_auto_t *reply = NULL;
+	int error = check_request(utf8_pack("{s:s}", "package", package), package, node, &reply);
+
+	return check_print(error, reply, package, node, unchecked);
+}
+
+/*
+ * Checks the packages @names on @node, and empties the list. They are asked for one by one if the
+ * node refuses a list, as it does for a user whose role covers only some packages.
+ */
+static int target_check(const char *node, json_t *names)
+{
+	int code = CMD_OK;
+
+	while (json_array_size(names) > 1) {
+		const char *first = json_string_value(json_array_get(names, 0));
+		json_auto_t *reply = NULL;
+		int error = check_request(utf8_pack("{s:O}", "packages", names), "the packages",
+					  node, &reply);
+		json_int_t checked = base_json_int(reply, "checked");
+
+		if (error == -EACCES || error == -EINVAL)
+			break;
+		if (check_print(error, reply, first, node, "-f moves"))
+			code = CMD_FAILED;
+		if (checked < 1)
+			return CMD_FAILED;
+		while (checked-- && !json_array_remove(names, 0))
+			continue;
+	}
+	for (; json_array_size(names); json_array_remove(names, 0))
+		if (cmd_package_check(json_string_value(json_array_get(names, 0)), node,
+				      "-f moves"))
+			code = CMD_FAILED;
+	return code;
+}
+
 int cmd_targets_check(const json_t *effects)
 {
-	const json_t *effect;
+	json_auto_t *targets = json_object();
+	json_t *effect, *names;
+	const char *node;
 	int code = CMD_OK;
 	size_t at;
 
-	json_array_foreach(effects, at, effect)
-		if (base_json_is(effect, "action", "move") &&
-		    cmd_package_check(base_json_text(effect, "package"),
-				      base_json_text(effect, "to"), "-f moves"))
+	json_array_foreach(effects, at, effect) {
+		if (!base_json_is(effect, "action", "move"))
+			continue;
+		node = base_json_text(effect, "to");
+		if (!json_object_get(targets, node))
+			utf8_object_set_new(targets, node, json_array());
+		json_array_append_new(json_object_get(targets, node),
+				      utf8_string(base_json_text(effect, "package")));
+	}
+	json_object_foreach(targets, node, names)
+		if (target_check(node, names))
 			code = CMD_FAILED;
 	return code;
 }

@@ -24,7 +24,7 @@ void cmd_packages_sort(const json_t *status, char **names, int count, bool halti
  * Return: CMD_OK, or CMD_FAILED after a message.
  */
 int cmd_package_check(const char *package, const char *node, const char *unchecked);
-/* The same for each move among the @effects of a preview. */
+/* The same for each move among the @effects of a preview, with one request to each node. */
 int cmd_targets_check(const json_t *effects);
 
 /* Reads the command line and calls @one for each package. Return: the exit status. */
