@@ -12,7 +12,7 @@ promote_await() {
 	server_find
 	# shellcheck disable=SC2016
 	coproc trigger {
-		exec "${as_owner[@]}" sh -c 'read -r _ && exec "$0" promote -s -D "$1" -t 2' \
+		exec "${as_owner[@]}" sh -c 'read -r _ && exec "$0" promote -s -W -D "$1"' \
 			"$bindir/pg_ctl" "$pgdata" 2>/dev/null 3>&-
 	}
 	while IFS= read -rd '' -u 3 variable || exit "$ERROR"; [[ $variable ]]; do
@@ -35,6 +35,28 @@ promote_revoke() {
 	((code == 0)) || scores_revoke
 }
 
+# Does the control file have the state "in production"?  That is the number 6 in its bytes 16 to 19.
+is_in_production() {
+	local LC_ALL=C IFS=' ' pieces bytes
+
+	{ mapfile -d '' -n 20 pieces <"$pgdata/global/pg_control"; } 2>/dev/null || return
+	bytes=${pieces[*]}
+	[[ ${bytes:16:4} == *$'\6'* ]]
+}
+
+# Waits up to 2 s for the end of the recovery.  That often takes 10 ms, and pg_ctl would look only
+# every 100 ms.  The pause is a read from an empty pipe, which starts no program.
+production_await() {
+	local round
+
+	for ((round = 0; round < 200; round++)); do
+		[[ ! -e $pgdata/standby.signal ]] && is_in_production && return
+		[[ -d /proc/$postmaster ]] || break
+		read -rt 0.01 _ || :
+	done <> <(:)
+	return 1
+}
+
 promote_signal() {
 	local pid=${trigger_PID:-}
 
@@ -46,8 +68,8 @@ promote_signal() {
 	if [[ $pid ]]; then
 		echo >&"${trigger[1]}" && wait "$pid"
 	else
-		client pg_ctl promote -s -D "$pgdata" -t 2 2>/dev/null
-	fi
+		client pg_ctl promote -s -W -D "$pgdata" 2>/dev/null
+	fi && production_await
 }
 
 # The cluster then tries the next node.
