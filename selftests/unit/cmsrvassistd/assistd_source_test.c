@@ -149,6 +149,25 @@ static void each_package_has_its_own(void **state)
 	halt(&plain);
 }
 
+static void prepared_start_has_its_source(void **state)
+{
+	struct assist_message m;
+
+	world_need();
+	ready(5);
+	package_init(&m, ASSIST_PREPARE, 2);
+	word_add(&m, ".ip_source=yes");
+	word_add(&m, "address=10.7.0.80/24");
+	put(&m);
+	wait_file("web.log", "what=prepared");
+	m.head.type = ASSIST_START;
+	put(&m);
+	expect(ASSIST_STARTED, PKG_OK);
+	assert_string_equal(SOURCE("web", .to = "10.7.0.50"), "10.7.0.80");
+	assert_string_equal(SOURCE("web", .to = "fd77::50"), "fd77::1");
+	halt(&m);
+}
+
 static void other_traffic_keeps_its_source(void **state)
 {
 	struct assist_message m;
@@ -238,6 +257,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(each_package_has_its_own, world_up, world_down),
+		cmocka_unit_test_setup_teardown(prepared_start_has_its_source, world_up,
+						world_down),
 		cmocka_unit_test_setup_teardown(other_traffic_keeps_its_source, world_up,
 						world_down),
 		cmocka_unit_test_setup_teardown(outlasts_the_daemon, world_up, world_down),

@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 
 #include <base/base.h>
 #include <base/base_bpf.h>
@@ -21,6 +22,7 @@
 #define CONTEXT		BPF_REG_6
 #define SOCKET		BPF_REG_7
 #define VALUE		BPF_REG_8
+#define CHOICES		BPF_REG_9
 #define FRAME		BPF_REG_10
 /* The stack holds the name of the process, then a struct source_key, then a struct sockaddr. */
 #define STACK		(-32)
@@ -28,6 +30,12 @@
 #define IN_CONTEXT(member)	((int)offsetof(struct bpf_sock_addr, member))
 #define IN_SOCKET(member)	((int)offsetof(struct bpf_sock, member))
 #define IN_VALUE(member)	((int)offsetof(struct source_value, member))
+
+/* A source_choice as the programs read it. IPv4 addresses are mapped into IPv6. */
+struct stored_choice {
+	u32 link;
+	struct in6_addr address;
+};
 
 /* @words: the size of an address. The kernel gives IPv4 datagrams of IPv6 sockets to UDP4. */
 static const struct hook {
@@ -53,6 +61,16 @@ static void emit_store(struct base_bpf_program *p, u8 base, int offset, const vo
 		memcpy(&word, (const char *)data + at, sizeof(word));
 		base_bpf_emit(p, BPF_ALU | BPF_MOV | BPF_K, BPF_REG_1, 0, 0, word);
 		base_bpf_emit(p, BPF_STX | BPF_MEM | BPF_W, base, BPF_REG_1, offset + (int)at, 0);
+	}
+}
+
+/* Copies an address of the size that @hook has. */
+static void emit_copy(struct base_bpf_program *p, const struct hook *hook, u8 to, int to_offset,
+		      u8 from, int from_offset)
+{
+	for (int i = 0; i < hook->words; i++) {
+		base_bpf_read(p, BPF_W, BPF_REG_0, from, from_offset + 4 * i);
+		base_bpf_emit(p, BPF_STX | BPF_MEM | BPF_W, to, BPF_REG_0, to_offset + 4 * i, 0);
 	}
 }
 
@@ -120,10 +138,7 @@ static void emit_lookup(struct base_bpf_program *p, const struct hook *hook, int
 	int to = STACK + (int)sizeof(mapped) - 4 * hook->words;
 
 	emit_store(p, FRAME, STACK, &mapped, sizeof(mapped));
-	for (int i = 0; i < hook->words; i++) {
-		base_bpf_read(p, BPF_W, BPF_REG_0, CONTEXT, from + 4 * i);
-		base_bpf_emit(p, BPF_STX | BPF_MEM | BPF_W, FRAME, BPF_REG_0, to + 4 * i, 0);
-	}
+	emit_copy(p, hook, FRAME, to, CONTEXT, from);
 	base_bpf_set_wide(p, BPF_REG_1, BPF_PSEUDO_MAP_FD, (u64)map_fd);
 	base_bpf_sum(p, BPF_REG_2, FRAME, STACK);
 	base_bpf_call(p, BPF_FUNC_map_lookup_elem);
@@ -136,20 +151,15 @@ static void emit_lookup(struct base_bpf_program *p, const struct hook *hook, int
 }
 
 /* The port stays open for the kernel's choice. The bind fails for a socket that has a port. */
-static void emit_bind(struct base_bpf_program *p, const struct hook *hook,
-		      const struct conf_address *address)
+static void emit_bind(struct base_bpf_program *p, const struct hook *hook, int address)
 {
-	struct sockaddr_in four = { .sin_family = AF_INET };
-	struct sockaddr_in6 six = { .sin6_family = AF_INET6,
-				    .sin6_addr.s6_addr = { [10] = 0xff, 0xff } };
-	size_t size = hook->words == 1 ? sizeof(four) : sizeof(six);
+	const struct sockaddr_in6 empty = { .sin6_family = hook->words == 1 ? AF_INET : AF_INET6 };
+	size_t size = hook->words == 1 ? sizeof(struct sockaddr_in) : sizeof(empty);
+	size_t place = hook->words == 1 ? offsetof(struct sockaddr_in, sin_addr) :
+					  offsetof(struct sockaddr_in6, sin6_addr);
 
-	memcpy(&four.sin_addr, address->byte, 4);
-	if (address->family == 4)
-		memcpy(&six.sin6_addr.s6_addr[12], address->byte, 4);
-	else
-		memcpy(&six.sin6_addr, address->byte, 16);
-	emit_store(p, FRAME, STACK, hook->words == 1 ? (void *)&four : (void *)&six, size);
+	emit_store(p, FRAME, STACK, &empty, size);
+	emit_copy(p, hook, FRAME, STACK + (int)place, CHOICES, address);
 	base_bpf_sum(p, BPF_REG_1, CONTEXT, 0);
 	base_bpf_sum(p, BPF_REG_2, FRAME, STACK);
 	base_bpf_set(p, BPF_REG_3, (int)size);
@@ -162,26 +172,26 @@ static bool hook_serves(const struct hook *hook, u8 family)
 	return hook->words == 1 ? family == 4 : family == 6 || hook->connects;
 }
 
-static void emit_choice(struct base_bpf_program *p, const struct hook *hook,
-			const struct source_choice *choice)
+static void emit_choice(struct base_bpf_program *p, const struct hook *hook, u8 family)
 {
-	const struct conf_address *address = &choice->address;
+	int choice = family == 4 ? 0 : (int)sizeof(struct stored_choice);
+	int address = choice + (int)sizeof(struct stored_choice) - 4 * hook->words;
 
 	base_bpf_read(p, BPF_W, BPF_REG_0, VALUE, IN_VALUE(family));
-	base_bpf_jump_if(p, BPF_REG_0, BPF_JNE, address->family);
+	base_bpf_jump_if(p, BPF_REG_0, BPF_JNE, family);
 	base_bpf_read(p, BPF_W, BPF_REG_0, VALUE, IN_VALUE(link));
-	base_bpf_jump_if(p, BPF_REG_0, BPF_JNE, (int)choice->link);
+	base_bpf_jump_if(p, BPF_REG_0, BPF_JEQ, 0);
+	base_bpf_read(p, BPF_W, BPF_REG_1, CHOICES, choice);
+	base_bpf_jump_if(p, BPF_REG_0, BPF_JNE | BPF_X, 0);
 	if (hook->connects)
 		emit_bind(p, hook, address);
-	else if (address->family == 4)
-		emit_store(p, CONTEXT, IN_CONTEXT(msg_src_ip4), address->byte, 4);
 	else
-		emit_store(p, CONTEXT, IN_CONTEXT(msg_src_ip6), address->byte, 16);
+		emit_copy(p, hook, CONTEXT, family == 4 ? IN_CONTEXT(msg_src_ip4) :
+			  IN_CONTEXT(msg_src_ip6), CHOICES, address);
 	base_bpf_land(p);
 }
 
-static int program_load(const struct hook *hook, int map_fd, u64 cookie,
-			const struct source_choice choice[SOURCE_FAMILIES])
+static int program_load(const struct hook *hook, int map_fd, int choices_fd, u64 cookie)
 {
 	struct base_bpf_program p = { 0 };
 
@@ -192,9 +202,13 @@ static int program_load(const struct hook *hook, int map_fd, u64 cookie,
 	if (hook->connects)
 		emit_node_traffic_check(&p);
 	emit_lookup(&p, hook, map_fd);
-	for (int i = 0; i < SOURCE_FAMILIES; i++)
-		if (choice[i].link && hook_serves(hook, choice[i].address.family))
-			emit_choice(&p, hook, &choice[i]);
+	base_bpf_set_wide(&p, BPF_REG_1, BPF_PSEUDO_MAP_FD, (u64)choices_fd);
+	base_bpf_set(&p, BPF_REG_2, 0);
+	base_bpf_call(&p, BPF_FUNC_get_local_storage);
+	base_bpf_sum(&p, CHOICES, BPF_REG_0, 0);
+	for (u8 family = 4; family <= 6; family += 2)
+		if (hook_serves(hook, family))
+			emit_choice(&p, hook, family);
 	base_bpf_exit(&p, PROCEED);
 	return base_bpf_load(&p, BPF_PROG_TYPE_CGROUP_SOCK_ADDR, hook->type, NAME);
 }
@@ -224,22 +238,38 @@ static int info_read(int fd, struct bpf_prog_info *info)
 	return base_bpf(BPF_OBJ_GET_INFO_BY_FD, &attr);
 }
 
+/* The kernel gives it an entry for each cgroup that the programs are attached to. */
+static int choices_create(void)
+{
+	union bpf_attr attr = base_bpf_no_attr;
+
+	attr.map_type = BPF_MAP_TYPE_CGROUP_STORAGE;
+	attr.key_size = sizeof(u64);
+	attr.value_size = SOURCE_FAMILIES * sizeof(struct stored_choice);
+	base_str_copy(attr.map_name, sizeof(attr.map_name), NAME);
+	return base_bpf(BPF_MAP_CREATE, &attr);
+}
+
 void source_programs_close(struct source_programs *programs)
 {
+	if (programs->choices_fd >= 0)
+		close(programs->choices_fd);
 	for (int i = 0; i < SOURCE_HOOKS; i++)
 		if (programs->fd[i] >= 0)
 			close(programs->fd[i]);
 }
 
-int source_programs_load(struct source_programs *programs, const struct source_map *map,
-			 const struct source_choice choice[SOURCE_FAMILIES])
+int source_programs_load(struct source_programs *programs, const struct source_map *map)
 {
 	struct bpf_prog_info info = { 0 };
 	u64 cookie = 0;
-	int err = namespace_cookie(&cookie);
+	int err;
 
+	programs->choices_fd = choices_create();
+	err = programs->choices_fd < 0 ? programs->choices_fd : namespace_cookie(&cookie);
 	for (int i = 0; i < SOURCE_HOOKS; i++) {
-		programs->fd[i] = err ?: program_load(&hooks[i], map->fd, cookie, choice);
+		programs->fd[i] = err ?: program_load(&hooks[i], map->fd, programs->choices_fd,
+						      cookie);
 		err = programs->fd[i] < 0 ? programs->fd[i] : info_read(programs->fd[i], &info);
 		programs->id[i] = info.id;
 	}
@@ -277,8 +307,26 @@ static int detach_if_ours(int cgroup_fd, int hook, u32 id)
 	return err;
 }
 
+/* A cgroup's id is its inode number. */
+static int choice_store(const struct source_programs *programs,
+			const struct source_choice choice[SOURCE_FAMILIES], int cgroup_fd)
+{
+	struct stored_choice stored[SOURCE_FAMILIES] = {
+		{ .link = choice[0].link, .address.s6_addr = { [10] = 0xff, 0xff } },
+		{ .link = choice[1].link },
+	};
+	struct stat st;
+
+	memcpy(&stored[0].address.s6_addr[12], choice[0].address.byte, 4);
+	memcpy(&stored[1].address, choice[1].address.byte, 16);
+	return fstat(cgroup_fd, &st) ? -errno :
+	       base_bpf_element(programs->choices_fd, BPF_MAP_UPDATE_ELEM, &(u64){ st.st_ino },
+				stored);
+}
+
 /* The new program comes first, so that no packet leaves in between with the node's address. */
-static int hook_attach(const struct source_programs *programs, int cgroup_fd, int hook)
+static int hook_attach(const struct source_programs *programs,
+		       const struct source_choice choice[SOURCE_FAMILIES], int cgroup_fd, int hook)
 {
 	union bpf_attr attr = base_bpf_no_attr;
 	u32 id[ATTACHED_MAX] = { 0 }, wanted = programs ? programs->id[hook] : 0;
@@ -294,20 +342,24 @@ static int hook_attach(const struct source_programs *programs, int cgroup_fd, in
 		attached |= id[i] == wanted;
 	if (!err && programs && !attached)
 		err = attachment_change(BPF_PROG_ATTACH, cgroup_fd, hook, programs->fd[hook]);
+	/* All hooks share the entry. */
+	if (!err && programs && !hook)
+		err = choice_store(programs, choice, cgroup_fd);
 	for (u32 i = 0; !err && i < attr.query.prog_cnt; i++)
 		if (id[i] != wanted)
 			err = detach_if_ours(cgroup_fd, hook, id[i]);
 	return err;
 }
 
-int source_programs_attach(const struct source_programs *programs, const char *cgroup)
+int source_programs_attach(const struct source_programs *programs,
+			   const struct source_choice choice[SOURCE_FAMILIES], const char *cgroup)
 {
 	int fd = open(cgroup, O_RDONLY | O_DIRECTORY | O_CLOEXEC), err = 0;
 
 	if (fd < 0)
 		return -errno;
 	for (int i = 0; !err && i < SOURCE_HOOKS; i++)
-		err = hook_attach(programs, fd, i);
+		err = hook_attach(programs, choice, fd, i);
 	close(fd);
 	return err;
 }

@@ -232,22 +232,29 @@ static int events_ready(sd_event_source *source, int fd, uint32_t events, void *
 	return 0;
 }
 
-int assistd_senders_watch(struct assistd *assistd,
-			  void (*created)(struct assistd *assistd, const char *cgroup))
+/* The descriptor stays open, because its close waits for a grace period of the kernel. */
+static int events_open(struct assistd *assistd)
 {
-	int fd, err;
+	int fd = inotify_init1(IN_CLOEXEC | IN_NONBLOCK), err;
 
-	if (watch.source)
-		return 0;
-	fd = inotify_init1(IN_CLOEXEC | IN_NONBLOCK);
 	if (fd < 0)
 		return -errno;
 	err = sd_event_add_io(assistd->event, &watch.source, fd, EPOLLIN, events_ready, assistd);
-	if (err < 0) {
+	if (err < 0)
 		close(fd);
+	return err < 0 ? err : 0;
+}
+
+int assistd_senders_watch(struct assistd *assistd,
+			  void (*created)(struct assistd *assistd, const char *cgroup))
+{
+	int err;
+
+	if (watch.slices)
+		return 0;
+	err = watch.source ? 0 : events_open(assistd);
+	if (err)
 		return err;
-	}
-	sd_event_source_set_io_fd_own(watch.source, true);
 	watch.created = created;
 	slice_walk(assist_cgroup_root(), 0, cgroup_take, assistd);
 	return 0;
@@ -255,7 +262,8 @@ int assistd_senders_watch(struct assistd *assistd,
 
 void assistd_senders_unwatch(void)
 {
-	watch.source = sd_event_source_disable_unref(watch.source);
-	while (watch.slices)
+	while (watch.slices) {
+		inotify_rm_watch(sd_event_source_get_io_fd(watch.source), watch.slices->descriptor);
 		slice_forget(&watch.slices);
+	}
 }

@@ -25,18 +25,21 @@
 #define ROUTES_RETRY_US	(10ULL * 1000000)
 #define ACCURACY_US	1000
 
-/* @names: see assistd_senders_names(); @err: the first error of the present attempt */
+/*
+ * @choice: none while the start is only prepared
+ * @names: see assistd_senders_names(); @err: the first error of the present attempt
+ */
 struct assistd_source {
 	struct source_choice choice[SOURCE_FAMILIES];
-	struct source_programs programs;
 	char *names;
 	int err;
 };
 
-/* ---- the copy of the routes, which exists while a package needs it ---- */
+/* ---- the programs and their copy of the routes, which exist while a package needs them ---- */
 
 static struct {
 	struct source_map map;
+	struct source_programs programs;
 	sd_event_source *news, *timer;
 	unsigned int users;
 } routes = { .map.fd = -1 };
@@ -94,22 +97,37 @@ static int routes_subscribe(struct assistd *assistd)
 	return err < 0 ? err : 0;
 }
 
+static void routes_close(void)
+{
+	routes.news = sd_event_source_disable_unref(routes.news);
+	routes.timer = sd_event_source_disable_unref(routes.timer);
+	source_map_close(&routes.map);
+}
+
 static void routes_release(void)
 {
 	if (--routes.users)
 		return;
-	routes.news = sd_event_source_disable_unref(routes.news);
-	routes.timer = sd_event_source_disable_unref(routes.timer);
-	source_map_close(&routes.map);
+	source_programs_close(&routes.programs);
+	routes_close();
 	assistd_senders_unwatch();
 }
 
-/* Call routes_release() after a failure, too. An interrupted list is read again by the timer. */
+/* An interrupted list is read again by the timer. */
 static int routes_acquire(struct assistd *assistd)
 {
-	int err = routes.users++ ? 0 : routes_subscribe(assistd) ?: source_map_update(&routes.map);
+	int err = 0;
 
-	return err == -EINTR ? 0 : err;
+	if (!routes.users) {
+		err = routes_subscribe(assistd) ?: source_map_update(&routes.map);
+		if (!err || err == -EINTR)
+			err = source_programs_load(&routes.programs, &routes.map);
+	}
+	if (err)
+		routes_close();
+	else
+		routes.users++;
+	return err;
 }
 
 /* ---- a package ---- */
@@ -128,6 +146,11 @@ static bool is_source(const struct assistd_package *package, u16 index)
 	return !package->address[index].noted && is_wanted(package);
 }
 
+static bool is_made(const struct source_choice choice[SOURCE_FAMILIES])
+{
+	return choice[0].link || choice[1].link;
+}
+
 static void result_tell(struct assistd_package *package, int err)
 {
 	for (u16 i = 0; i < package->address_count; i++) {
@@ -140,7 +163,7 @@ static void result_tell(struct assistd_package *package, int err)
 static bool cgroup_attach(const char *cgroup, void *arg)
 {
 	struct assistd_source *source = arg;
-	int err = source_programs_attach(&source->programs, cgroup);
+	int err = source_programs_attach(&routes.programs, source->choice, cgroup);
 
 	if (err != -ENOENT && !source->err)
 		source->err = err;
@@ -149,7 +172,7 @@ static bool cgroup_attach(const char *cgroup, void *arg)
 
 static bool cgroup_detach(const char *cgroup, void *arg)
 {
-	source_programs_attach(NULL, cgroup);
+	source_programs_attach(NULL, NULL, cgroup);
 	return true;
 }
 
@@ -167,7 +190,7 @@ void assistd_source_extend(struct assistd_package *package)
 {
 	struct assistd_source *source = package->source;
 
-	if (!source)
+	if (!source || !is_made(source->choice))
 		return;
 	free(source->names);
 	source->names = assistd_senders_names(package);
@@ -180,31 +203,38 @@ void assistd_source_forget(struct assistd_package *package)
 {
 	if (!package->source)
 		return;
-	source_programs_close(&package->source->programs);
 	free(package->source->names);
 	free(package->source);
 	package->source = NULL;
 	routes_release();
 }
 
-static int source_load(struct assistd_package *package,
-		       const struct source_choice choice[SOURCE_FAMILIES])
+static int source_open(struct assistd_package *package)
 {
-	struct assistd_source *source = calloc(1, sizeof(*source));
-	int err = routes_acquire(package->assistd);
+	struct assistd_source *source;
+	int err;
 
-	assistd_source_forget(package);
-	if (!err)
-		err = source ? source_programs_load(&source->programs, &routes.map, choice) :
-			       -ENOMEM;
-	if (err) {
-		routes_release();
+	if (package->source)
+		return 0;
+	source = calloc(1, sizeof(*source));
+	err = source ? routes_acquire(package->assistd) : -ENOMEM;
+	if (err)
 		free(source);
-		return err;
-	}
-	memcpy(source->choice, choice, sizeof(source->choice));
-	package->source = source;
-	return 0;
+	else
+		package->source = source;
+	return err;
+}
+
+void assistd_source_prepare(struct assistd_package *package)
+{
+	if (package->address_count && is_wanted(package))
+		source_open(package);
+}
+
+void assistd_source_unprepare(struct assistd_package *package)
+{
+	if (package->source && !is_made(package->source->choice))
+		assistd_source_forget(package);
 }
 
 /* Return: at least one of the sources is on an interface. Nothing could be sent from the others. */
@@ -220,7 +250,7 @@ static bool choice_make(const struct assistd_package *package,
 		of_family->address = package->relocatable[i];
 		of_family->link = package->address[i].link;
 	}
-	return choice[0].link || choice[1].link;
+	return is_made(choice);
 }
 
 void assistd_source_follow(struct assistd_package *package)
@@ -235,13 +265,14 @@ void assistd_source_follow(struct assistd_package *package)
 	has_source = choice_make(package, choice);
 	if (package->source && !memcmp(choice, package->source->choice, sizeof(choice)))
 		return;
-	err = has_source ? source_load(package, choice) : 0;
+	err = has_source ? source_open(package) : 0;
 	if (err || !has_source) {
 		assistd_senders_visit(package, cgroup_detach, NULL);
 		assistd_source_forget(package);
 		result_tell(package, err);
 		return;
 	}
+	memcpy(package->source->choice, choice, sizeof(choice));
 	/* The package may have had no process yet. */
 	assistd_cgroup_path(package, NULL, path, sizeof(path));
 	mkdir(path, 0755);

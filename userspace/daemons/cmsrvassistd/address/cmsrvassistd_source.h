@@ -5,6 +5,9 @@
 
 #include "cmsrvassistd.h"
 
+/* Loads the programs ahead of a start. They act on nothing until an address has come. */
+void assistd_source_prepare(struct assistd_package *package);
+void assistd_source_unprepare(struct assistd_package *package);
 /* Call it when an address has come or changed its interface, and before one is removed. */
 void assistd_source_follow(struct assistd_package *package);
 /* Call it when the package may have further cgroups. */

@@ -7,6 +7,7 @@
 #include "cmsrvassistd_primary.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_rival.h"
+#include "cmsrvassistd_source.h"
 #include "cmsrvassistd_table.h"
 
 static bool is_prepared(const struct assistd_package *package,
@@ -52,6 +53,7 @@ void assistd_prepare(struct assistd *assistd, const struct assist_message *messa
 	for (u16 i = 0; i < package->step_count; i++)
 		if (package->step[i].module->prepare)
 			package->step[i].module->prepare(package, &package->step[i]);
+	assistd_source_prepare(package);
 	package->prepared = true;
 	assistd_rival_listen(assistd);
 	assistd_record(package, "prepared", "%s", "");
@@ -76,6 +78,7 @@ void assistd_prepare_end(struct assistd_package *package)
 		return;
 	package->prepared = false;
 	assistd_parked_end(package);
+	assistd_source_unprepare(package);
 	if (package->phase != ASSISTD_IDLE)
 		return;
 	assistd_rival_listen(package->assistd);
