@@ -102,6 +102,11 @@ int service_bus_activity(const char *unit, struct unit_state *state)
 	return service_bus_state(unit, state);
 }
 
+bool service_bus_has_unloaded(const char *unit)
+{
+	return !strcmp(base_json_text_or(unit_of(unit), "ActiveState", "inactive"), "inactive");
+}
+
 const char *service_bus_property(const char *unit, const char *name)
 {
 	bool flag = !strcmp(name, "RemainAfterExit") && unit_is(unit, ".service");

@@ -261,6 +261,13 @@ int service_bus_activity(const char *unit, struct unit_state *state)
 	return err;
 }
 
+bool service_bus_has_unloaded(const char *unit)
+{
+	json_auto_t *path = NULL;
+
+	return query(&path, SYSTEMD_PATH, SYSTEMD ".Manager", "GetUnit", "s", unit) == -ENOENT;
+}
+
 static const char *interface_of(const char *unit)
 {
 	if (unit_is(unit, ".timer"))

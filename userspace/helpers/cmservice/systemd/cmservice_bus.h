@@ -118,6 +118,8 @@ int service_bus_state(const char *unit, struct unit_state *state);
  * This is much cheaper, because for the whole state systemd searches all directories of units.
  */
 int service_bus_activity(const char *unit, struct unit_state *state);
+/* Is the unit not in systemd's memory? Unlike the other requests, this does not load it. */
+bool service_bus_has_unloaded(const char *unit);
 /* A string, or a boolean as "yes" or "no", of the interface of its type; "" on failure. */
 const char *service_bus_property(const char *unit, const char *name);
 /* Of a list of the interface Unit, such as After, an entry that contains @part; "": none. */

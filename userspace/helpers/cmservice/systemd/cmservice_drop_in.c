@@ -187,7 +187,7 @@ bool service_drop_in_load(struct service *service, bool stop_only)
 	       service_bus_failed(service);
 }
 
-void service_drop_in_unlink(const char *unit)
+static void files_remove(const char *unit)
 {
 	char path[BASE_PATH_MAX];
 
@@ -197,12 +197,20 @@ void service_drop_in_unlink(const char *unit)
 	run_marks_remove(unit);
 	base_str_print(path, sizeof(path), DROP_IN_DIR, unit);
 	rmdir(path);
+}
+
+void service_drop_in_unlink(const char *unit)
+{
+	files_remove(unit);
 	service_bus_call("ResetFailedUnit", "s", unit);
 }
 
 void service_drop_in_remove(const char *unit)
 {
-	service_drop_in_unlink(unit);
+	files_remove(unit);
+	if (service_bus_has_unloaded(unit))
+		return;
+	service_bus_call("ResetFailedUnit", "s", unit);
 	if (service_drop_in_is_loaded(unit))
 		service_bus_call("Reload", "");
 }

@@ -198,6 +198,7 @@ static bool units_end(struct service *service, const struct family *family, json
 {
 	size_t count = 0;
 
+	service_bus_remember(false);
 	service_stop_begin(service);
 	service_unit_permit(service, false);
 	each_unit(family->members, name)

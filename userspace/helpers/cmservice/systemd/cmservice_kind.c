@@ -61,6 +61,7 @@ bool service_unit_is_basic(const char *unit)
 {
 	return !strncmp(unit, "tocsin-", strlen("tocsin-")) || unit_is(unit, ".slice") ||
 	       unit_is(unit, ".device") || !strcmp(unit, "sysinit.target") ||
+	       !strcmp(unit, "network-online.target") ||
 	       (unit_is(unit, ".target") &&
 		*service_bus_related(unit, "Documentation", "systemd.special"));
 }

@@ -118,8 +118,11 @@ static bool stop_job_run(struct service *service, u64 timeout_ns, struct unit_st
 	while (service_unit_job(service, "StopUnit", timeout_ns, state)) {
 		u64 now_ns = base_clock_ns();
 
-		if (unit_is_down(state))
+		if (unit_is_down(state)) {
+			/* One answer serves all questions about the end, for which clients wait. */
+			service_bus_remember(true);
 			return true;
+		}
 		if (now_ns >= end_ns)
 			return service_unit_failed(service, ASSIST_CAUSE_STOP, state);
 		timeout_ns = end_ns - now_ns;
@@ -255,7 +258,6 @@ static bool is_gone(struct service *service, const struct stop *stop, bool late)
 void service_stop_begin(const struct service *service)
 {
 	stop_began_ns = base_clock_ns();
-	service_bus_remember(false);
 	service_freeze_end(service);
 	service_output_begin(OUTPUT_BEFORE_NS);
 }
