@@ -250,6 +250,21 @@ static void others_lines_are_left_out(void **state)
 	json_decref(answer);
 }
 
+static void other_packages_are_left_out(void **state)
+{
+	json_t *answer;
+
+	NEEDS_JOURNALD();
+	put("cmcld", "tocsin-event: t=10 node=n1 what=package-start package=mail run=1");
+	put("cmservice", "tocsin-event: t=11 node=n1 what=replica-failed package=db primary=web");
+	answer = ask_for(5, json_pack("{s:s}", "about", "web"));
+	assert_int_equal(json_array_size(json_object_get(answer, "events")), 5);
+	assert_string_equal(text_at(answer, 1, "package"), "web");
+	assert_string_equal(text_at(answer, 3, "what"), "left");
+	assert_string_equal(text_at(answer, 4, "what"), "replica-failed");
+	json_decref(answer);
+}
+
 /* journald is stopped: who sends is told so, and goes on. */
 static void nobody_waits_for_it(void **state)
 {
@@ -273,6 +288,7 @@ int main(void)
 		cmocka_unit_test(newest_first_to_fit),
 		cmocka_unit_test(goes_on_from_a_cursor),
 		cmocka_unit_test(others_lines_are_left_out),
+		cmocka_unit_test(other_packages_are_left_out),
 		cmocka_unit_test(nobody_waits_for_it),
 	};
 

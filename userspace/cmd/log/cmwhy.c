@@ -158,6 +158,17 @@ static bool may_move(const char *package, const char *node)
 			    "to", node) && !fails_checks(package, node);
 }
 
+/* Return: the package of a story in which no other has a part. A node may be reset for any. */
+static const char *sole_package(const json_t *found)
+{
+	const json_t *package = json_object_get(found, "package");
+
+	if (*base_json_text(package, "lost") || !json_array_size(json_object_get(package, "steps")) ||
+	    base_json_is(package, "kind", "cluster_down"))
+		return NULL;
+	return base_json_text_or(package, "name", NULL);
+}
+
 static json_t *events_args(const struct options *options, const json_t *found)
 {
 	const json_t *incident = json_object_get(found, "incident");
@@ -166,8 +177,9 @@ static json_t *events_args(const struct options *options, const json_t *found)
 		       options->since;
 	double until = options->incident && begin > 0 ? begin + AROUND_S : options->until;
 
-	return utf8_pack("{s:f,s:o*,s:i}", "since", since, "until",
-			 until > 0 ? json_real(until) : NULL, "limit", LIMIT);
+	return utf8_pack("{s:f,s:o*,s:i,s:s*}", "since", since, "until",
+			 until > 0 ? json_real(until) : NULL, "limit", LIMIT,
+			 "about", sole_package(found));
 }
 
 /* A node answers with its newest events. Do they begin only after the incident has begun? */

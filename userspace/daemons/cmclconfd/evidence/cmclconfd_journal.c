@@ -46,6 +46,26 @@ static int match(sd_journal *journal, const char *field, const char *value)
 	return sd_journal_add_match(journal, text, 0);
 }
 
+/* Adds an alternative: the events of other kinds than a package's, or those with @field. */
+static int match_kinds(sd_journal *journal, const char *field, const char *package)
+{
+	const struct event_kind *kind = NULL;
+	int err = match(journal, "_UID", "0");
+
+	while (err >= 0 && (kind = event_kind_next(kind)))
+		if (kind->what && !strncmp(kind->keys, "package", strlen("package")) == !!field)
+			err = match(journal, "MESSAGE_ID", kind->id);
+	if (err >= 0 && field)
+		err = match(journal, field, package);
+	return err < 0 ? err : sd_journal_add_disjunction(journal);
+}
+
+static int match_package(sd_journal *journal, const char *package)
+{
+	return match_kinds(journal, NULL, NULL) ?: match_kinds(journal, "TOCSIN_PACKAGE", package) ?:
+	       match_kinds(journal, "TOCSIN_PRIMARY", package);
+}
+
 /* Anybody may write to the journal; these fields with _ are journald's own word. */
 static int match_daemons(struct reading *reading, const json_t *args)
 {
@@ -274,6 +294,7 @@ int clconfd_journal_units_read(const char *directory, const json_t *units, const
 			       json_t **answer)
 {
 	const char *after = json_string_value(json_object_get(args, "after"));
+	const char *about = json_string_value(json_object_get(args, "about"));
 	json_int_t limit = json_integer_value(json_object_get(args, "limit"));
 	struct reading reading = {
 		.since_us = time_us(args, "since", 0),
@@ -289,7 +310,12 @@ int clconfd_journal_units_read(const char *directory, const json_t *units, const
 		return err;
 	reading.events = json_array();
 	sd_journal_set_data_threshold(reading.journal, FIELD_BYTES_MAX);
-	err = units ? match_units(&reading) : match_daemons(&reading, args);
+	if (units)
+		err = match_units(&reading);
+	else if (about && !reading.lines)
+		err = match_package(reading.journal, about);
+	else
+		err = match_daemons(&reading, args);
 	if (err >= 0)
 		err = read_matches(&reading, after);
 	if (err >= 0)
