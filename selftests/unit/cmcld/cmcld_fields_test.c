@@ -290,7 +290,7 @@ static json_t *document(struct conf *conf, bool full)
 		packages_fill(snapshot);
 		paths_fill(paths);
 	}
-	status = cmcld_json_status(snapshot, paths);
+	status = cmcld_json_status(snapshot, paths, NULL);
 	assert_non_null(status);
 	if (full) {
 		space_fill(status);

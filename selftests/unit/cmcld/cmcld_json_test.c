@@ -95,7 +95,7 @@ static int setup(void **state)
 	world->paths->path[0] = (struct cmcld_path){
 		.peer = 2, .state = "down", .local = "10.0.0.1", .remote = "10.0.0.2",
 	};
-	world->status = cmcld_json_status(world->snapshot, world->paths);
+	world->status = cmcld_json_status(world->snapshot, world->paths, NULL);
 	*state = world;
 	return 0;
 }
@@ -158,7 +158,7 @@ static const char *own_interface(struct world *world)
 	json_t *node;
 
 	json_decref(world->status);
-	world->status = cmcld_json_status(world->snapshot, world->paths);
+	world->status = cmcld_json_status(world->snapshot, world->paths, NULL);
 	node = json_array_get(json_object_get(world->status, "nodes"), 0);
 	return text_of(json_array_get(json_object_get(node, "interfaces"), 0), "status");
 }
@@ -209,7 +209,7 @@ static json_t *address_with(struct world *world, const struct cmcld_address *unw
 	world->snapshot->addresses.count = 1;
 	world->snapshot->addresses.entry[0] = *unwell;
 	world->snapshot->addresses.entry[0].address = world->conf->package[0].address[0].address;
-	world->status = cmcld_json_status(world->snapshot, world->paths);
+	world->status = cmcld_json_status(world->snapshot, world->paths, NULL);
 	assert_non_null(world->status);
 	web = json_array_get(json_object_get(world->status, "packages"), 0);
 	return json_array_get(json_object_get(web, "addresses"), 0);
@@ -259,7 +259,7 @@ static void halted_states_are_told_apart(void **state)
 	world->snapshot->package[0].state = PKG_HALTED;
 	world->snapshot->package[0].failed = true;
 	world->snapshot->package[0].node = 0;
-	world->status = cmcld_json_status(world->snapshot, world->paths);
+	world->status = cmcld_json_status(world->snapshot, world->paths, NULL);
 	web = json_array_get(json_object_get(world->status, "packages"), 0);
 	assert_string_equal(text_of(web, "state"), "failed");
 	assert_true(json_is_null(json_object_get(web, "node")));
@@ -276,7 +276,7 @@ static void failing_service_is_told(void **state)
 	status->why = PKG_WHY_CLUSTER_START;
 	status->failing = 1;
 	status->fact = (struct pkg_fact){ .service = 1, .status = 1 << 8 };
-	world->status = cmcld_json_status(world->snapshot, world->paths);
+	world->status = cmcld_json_status(world->snapshot, world->paths, NULL);
 	web = json_array_get(json_object_get(world->status, "packages"), 0);
 	service = json_array_get(json_object_get(web, "services"), 0);
 	assert_string_equal(text_of(web, "status"), "restarting");
@@ -286,7 +286,7 @@ static void failing_service_is_told(void **state)
 	assert_true(json_is_false(json_object_get(service, "failed")));
 	json_decref(world->status);
 	status->why = PKG_WHY_SERVICE;
-	world->status = cmcld_json_status(world->snapshot, world->paths);
+	world->status = cmcld_json_status(world->snapshot, world->paths, NULL);
 	web = json_array_get(json_object_get(world->status, "packages"), 0);
 	service = json_array_get(json_object_get(web, "services"), 0);
 	assert_true(json_is_true(json_object_get(service, "failed")));
@@ -302,7 +302,7 @@ static void no_text_hides_a_package(void **state)
 	memcpy(conf->pool + conf->pool_used, "/B\xfcro", 6);
 	conf->package[0].description = conf->package[0].run_script = conf->pool_used;
 	conf->pool_used += 6;
-	world->status = cmcld_json_status(world->snapshot, world->paths);
+	world->status = cmcld_json_status(world->snapshot, world->paths, NULL);
 	web = json_array_get(json_object_get(world->status, "packages"), 0);
 	assert_string_equal(text_of(web, "description"), "/B\ufffdro");
 	assert_string_equal(text_of(web, "run_script"), "/B\ufffdro");
@@ -318,7 +318,7 @@ static void holds_are_told(void **state)
 	world->snapshot->hold[0] = (struct hold_status){
 		.thing = { HOLD_TAPE, "S1\xff", "tape0", "backup" }, .state = HOLD_HELD, .node = 2,
 	};
-	world->status = cmcld_json_status(world->snapshot, world->paths);
+	world->status = cmcld_json_status(world->snapshot, world->paths, NULL);
 	hold = json_array_get(json_object_get(world->status, "holds"), 0);
 	assert_string_equal(text_of(hold, "kind"), "tape");
 	assert_string_equal(text_of(hold, "id"), "S1\ufffd");
@@ -326,6 +326,41 @@ static void holds_are_told(void **state)
 	assert_string_equal(text_of(hold, "node"), "n2");
 	assert_string_equal(text_of(hold, "for"), "backup");
 	assert_string_equal(text_of(hold, "state"), "held");
+}
+
+/* Return: the initials of the packages in the answer to a request for @names, which it takes. */
+static const char *listed(struct world *world, json_t *names)
+{
+	static char initials[8];
+	json_t *package;
+	size_t at;
+
+	json_decref(world->status);
+	world->status = cmcld_json_status(world->snapshot, world->paths, names);
+	json_decref(names);
+	memset(initials, 0, sizeof(initials));
+	json_array_foreach(json_object_get(world->status, "packages"), at, package)
+		initials[at] = *text_of(package, "name");
+	return initials;
+}
+
+static void named_packages_come_with_those_tied_to_them(void **state)
+{
+	struct world *world = *state;
+	struct conf *conf = world->conf;
+
+	for (; conf->package_count < 5; conf->package_count++)
+		conf->package[conf->package_count].name[0] = (char)('a' + conf->package_count - 1);
+	conf->package[1].placement.dependency_count = 1;
+	conf->package[1].placement.dependency[0].package = 2;
+	conf->package[4].placement.after_count = 1;
+	conf->package[4].placement.after[0].package = 2;
+	assert_string_equal(listed(world, NULL), "wabcd");
+	assert_string_equal(listed(world, json_array()), "");
+	assert_string_equal(listed(world, json_pack("[s,s,i]", "web", "typo", 7)), "w");
+	assert_string_equal(listed(world, json_pack("[s]", "d")), "abd");
+	conf->cluster.placement.capacities.count = 1;
+	assert_string_equal(listed(world, json_pack("[s]", "c")), "wabcd");
 }
 
 int main(void)
@@ -340,6 +375,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(failing_service_is_told, setup, teardown),
 		cmocka_unit_test_setup_teardown(halted_states_are_told_apart, setup, teardown),
 		cmocka_unit_test_setup_teardown(no_text_hides_a_package, setup, teardown),
+		cmocka_unit_test_setup_teardown(named_packages_come_with_those_tied_to_them, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(holds_are_told, setup, teardown),
 	};
 

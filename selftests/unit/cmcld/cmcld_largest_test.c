@@ -74,7 +74,7 @@ static void status_is_an_answer(void **state)
 		memset(path->remote, 'f', sizeof(path->remote) - 1);
 		path->rtt_ns = path->last_heard_ns = path->lost = INT64_MAX;
 	}
-	status = cmcld_json_status(snapshot, paths);
+	status = cmcld_json_status(snapshot, paths, NULL);
 	size = json_dumpb(status, NULL, 0, JSON_COMPACT);
 	print_message("# status: %zu bytes\n", size);
 	assert_in_range(size, 1, IPC_ANSWER_MAX - 20);

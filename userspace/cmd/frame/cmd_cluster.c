@@ -231,6 +231,24 @@ int cluster_status(json_t **status)
 	return code;
 }
 
+json_t *cluster_only_these(char *const *packages, int count)
+{
+	json_t *names;
+
+	/* More might not fit into a request. */
+	if (count > 64)
+		return NULL;
+	names = json_array();
+	for (int i = 0; i < count; i++)
+		json_array_append_new(names, utf8_string(packages[i]));
+	return utf8_pack("{s:o}", "packages", names);
+}
+
+json_t *cluster_only(const char *package)
+{
+	return utf8_pack("{s:[s]}", "packages", package);
+}
+
 const char *cluster_self(void)
 {
 	return base_host_name();
@@ -330,11 +348,9 @@ int cluster_start_node(const char *node)
 
 bool cluster_is_member(const char *node)
 {
-	json_t *status;
-	bool is = ask(node, "status", &status) && member_runs(status, node);
+	json_auto_t *status = cluster_ask(node, "status", cluster_only_these(NULL, 0));
 
-	json_decref(status);
-	return is;
+	return member_runs(status, node);
 }
 
 const char *cluster_member(void)

@@ -89,6 +89,13 @@ void cluster_warn_started(const char *package);
  */
 int cluster_status(json_t **status);
 
+/*
+ * Return: the arguments for a status that need list only these packages, and those that are tied to
+ * them (local-sockets.rst). Its cost does not grow with the other packages.
+ */
+json_t *cluster_only_these(char *const *packages, int count);
+json_t *cluster_only(const char *package);
+
 /**
  * cluster_nodes - names of the configured nodes, from /etc/tocsin/cmclconfig
  * Return: a JSON array of strings, or NULL after a message.

@@ -25,7 +25,7 @@ void cluster_warn_started(const char *package)
 	const json_t *item, *address;
 	size_t i, k;
 
-	if (cluster_call("status", NULL, &status))
+	if (cluster_call("status", cluster_only(package), &status))
 		return;
 	json_array_foreach(json_object_get(status, "packages"), i, item) {
 		if (strcmp(view_text(item, "name"), package))

@@ -120,11 +120,20 @@ bool cmd_move_possible(const char *member, json_t *places)
 
 /* ---- one batch ---- */
 
+static json_t *status_ask(const char *member, json_t *places)
+{
+	const char *first = json_object_iter_key(json_object_iter(places));
+
+	return cluster_ask(member, "status",
+			   json_object_size(places) == 1 ? cluster_only(first) : NULL);
+}
+
 /* @first: the status when the command began */
 struct job {
 	const struct cmd_move *how;
 	const char *op;
 	const json_t *first;
+	json_t *places;
 };
 
 /* The node on which the package is up, or NULL. */
@@ -140,7 +149,7 @@ static const char *node_of(const json_t *status, const char *name)
 /* Return: those of @moves that are still to do. A package may have gone along with another. */
 static json_t *moves_open(const struct job *job, json_t *moves, bool tells)
 {
-	json_auto_t *status = cluster_ask(job->how->member, "status", NULL);
+	json_auto_t *status = status_ask(job->how->member, job->places);
 	json_t *move, *open = json_array();
 	size_t at;
 
@@ -268,8 +277,8 @@ static int batches_check(const struct job *job, json_t *batches)
 
 int cmd_move(const struct cmd_move *move, json_t *places)
 {
-	json_auto_t *first = cluster_ask(move->member, "status", NULL);
-	const struct job job = { move, op_for(move->member, places), first };
+	json_auto_t *first = status_ask(move->member, places);
+	const struct job job = { move, op_for(move->member, places), first, places };
 	json_auto_t *batches = batches_of(job.op, first, places);
 	int code = CMD_OK;
 

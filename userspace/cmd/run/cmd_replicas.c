@@ -205,7 +205,8 @@ static bool any_replicated(const json_t *status)
 
 bool cmd_replica_confirm(const char *node, const char *op, json_t *args)
 {
-	json_auto_t *status = cluster_ask(node, "status", NULL);
+	const char *package = base_json_text_or(args, "package", NULL);
+	json_auto_t *status = cluster_ask(node, "status", package ? cluster_only(package) : NULL);
 	json_auto_t *preview = NULL;
 	const json_t *effect;
 	bool warned = false;

@@ -105,7 +105,7 @@ static int carry_out(const struct work *work, json_t *args, const json_t *effect
 
 	while (cmd_wait_more(&wait, "watching %s", view_text(args, "package")))
 		continue;
-	if (cluster_call("status", NULL, &status))
+	if (cluster_call("status", cluster_only(view_text(args, "package")), &status))
 		return CMD_FAILED;
 	json_array_foreach(effects, at, effect)
 		if (view_is(effect, "action", "restart") &&
@@ -125,7 +125,7 @@ static int catch_up(const json_t *before)
 		const json_t *was;
 		size_t at;
 
-		if (cluster_call("status", NULL, &status))
+		if (cluster_call("status", cluster_only(name), &status))
 			return CMD_FAILED;
 		lack = cmd_caught_up_lack(before, run_of(status, name, NULL));
 		if (!lack)
@@ -152,7 +152,8 @@ static bool start_has_failed(const json_t *before, const char *name, const char 
 	json_auto_t *status = NULL;
 	const json_t *run;
 
-	if (!view_is(before, "state", "starting") || cluster_call("status", NULL, &status))
+	if (!view_is(before, "state", "starting") ||
+	    cluster_call("status", cluster_only(name), &status))
 		return false;
 	run = run_of(status, name, node);
 	return base_json_int(run, "run") == base_json_int(before, "run") &&
@@ -184,7 +185,7 @@ static int restart_on(const struct work *work, const char *name, const char *nod
 	const json_t *run;
 	int code;
 
-	if (cluster_call("status", NULL, &status))
+	if (cluster_call("status", cluster_only(name), &status))
 		return CMD_FAILED;
 	/* It has gone along with a package that it needs. */
 	run = run_of(status, name, node);
@@ -253,7 +254,7 @@ static int restart_package(const struct work *work, const char *name)
 int cmd_restart_packages(char **names, int count, const struct cmd_restart *how)
 {
 	json_auto_t *first = NULL, *told = json_object();
-	int code = cluster_call("status", NULL, &first);
+	int code = cluster_call("status", cluster_only_these(names, count), &first);
 	const struct work work = { how, first, told };
 
 	for (int i = 0; i < count && !code; i++)

@@ -58,7 +58,7 @@ static json_t *package_at_rest(const char *name, bool preview)
 		json_auto_t *status = NULL;
 		json_t *package;
 
-		if (cluster_call("status", NULL, &status))
+		if (cluster_call("status", cluster_only(name), &status))
 			return NULL;
 		package = view_find(status, "packages", name);
 		if (preview || !any_is_busy(package))

@@ -78,7 +78,7 @@ static json_t *at_rest(const struct start *start)
 		json_auto_t *status = NULL;
 		json_t *part;
 
-		if (cluster_call("status", NULL, &status))
+		if (cluster_call("status", cluster_only(start->name), &status))
 			return NULL;
 		part = view_find(status, "packages", start->name);
 		part = start->instance ? view_find(part, "instances", start->node) : part;
@@ -197,7 +197,7 @@ static int package_start(const char *name, const char *node)
 	json_auto_t *status = NULL;
 	const json_t *package;
 
-	if (cluster_call("status", NULL, &status))
+	if (cluster_call("status", cluster_only(name), &status))
 		return CMD_FAILED;
 	package = view_find(status, "packages", name);
 	if (!package)
@@ -225,7 +225,7 @@ int cmd_start_main(int argc, char **argv, const struct cmd_help *help)
 	}
 	cmd_workdir_leave();
 	cmd_workdir_survive();
-	if (cluster_call("status", NULL, &status))
+	if (cluster_call("status", cluster_only_these(argv + optind, argc - optind), &status))
 		return CMD_FAILED;
 	cmd_packages_sort(status, argv + optind, argc - optind, false);
 	for (; optind < argc; optind++)

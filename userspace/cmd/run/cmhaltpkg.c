@@ -6,6 +6,8 @@
 #include "cmd_replicas.h"
 #include "cmd_view.h"
 
+#include <conf/conf.h>
+
 static const struct cmd_help help = {
 	.usage = "[-stv] [--abandon] [-n NODE]... PACKAGE...",
 	.text =
@@ -25,7 +27,8 @@ static const struct cmd_help help = {
 	.examples = "  cmhaltpkg web\n",
 };
 
-static bool has_halted;
+static char *halted[CONF_PACKAGES_MAX];
+static int halted_count;
 
 static int check_power(const char *name, const char *node)
 {
@@ -92,12 +95,11 @@ static int check_partial(const char *name)
 /* The halt goes on after a dependant's halt has failed. */
 static void failed_halts_tell(void)
 {
-	json_auto_t *status = NULL;
+	json_auto_t *status = cluster_ask(cluster_self(), "status",
+					  cluster_only_these(halted, halted_count));
 	const json_t *package;
 	size_t at;
 
-	if (cluster_status(&status))
-		return;
 	json_array_foreach(json_object_get(status, "packages"), at, package) {
 		const char *name = view_text(package, "name");
 
@@ -128,7 +130,8 @@ static int halt(const char *package, const char *node, json_t *more, bool verbos
 	}
 	if (cluster_call("haltpkg", args, NULL))
 		return CMD_FAILED;
-	has_halted = true;
+	if (halted_count < CONF_PACKAGES_MAX)
+		halted[halted_count++] = (char *)package;
 	if (verbose)
 		printf("%s is halted%s%s\n", package, node ? " on " : "", node ? node : "");
 	return CMD_OK;
@@ -138,7 +141,7 @@ int cmhaltpkg_main(int argc, char **argv)
 {
 	int code = cmd_packages_main(argc, argv, &help, true, halt);
 
-	if (!code && has_halted)
+	if (!code && halted_count)
 		failed_halts_tell();
 	return code;
 }

@@ -168,7 +168,7 @@ static int starts_sort(char **names, int count)
 {
 	json_auto_t *status = NULL;
 
-	if (cluster_call("status", NULL, &status))
+	if (cluster_call("status", cluster_only_these(names, count), &status))
 		return CMD_FAILED;
 	cmd_packages_sort(status, names, count, false);
 	return CMD_OK;

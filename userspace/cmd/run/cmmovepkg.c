@@ -32,17 +32,17 @@ static const struct cmd_help help = {
 static json_t *places_read(char **names, const char *node)
 {
 	json_auto_t *places = json_object(), *status = NULL;
-	int code = cluster_status(&status);
 	bool several = names[1];
+	int code = several ? cluster_status(&status) : CMD_OK;
 
 	for (; *names; names++) {
 		utf8_object_set_new(places, *names, node ? utf8_string(node) : json_null());
-		if (several && status && !view_find(status, "packages", *names))
+		if (status && !view_find(status, "packages", *names))
 			code = cmd_error("%s: no package of the cluster has this name%s", *names,
 					 view_find(status, "nodes", *names) ? "; a node needs -n" :
 					 "");
 	}
-	if (code && several)
+	if (code)
 		cmd_error("no package was moved");
 	return code ? NULL : json_incref(places);
 }

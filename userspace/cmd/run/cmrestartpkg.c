@@ -50,7 +50,7 @@ static int service_await(const char *node, json_t *args, json_int_t restarts)
 static int service_restart_on(const char *node, json_t *args, const struct cmd_restart *how)
 {
 	const char *name = view_text(args, "service"), *package = view_text(args, "package");
-	json_auto_t *status = cluster_ask(node, "status", NULL), *first = NULL;
+	json_auto_t *status = cluster_ask(node, "status", cluster_only(package)), *first = NULL;
 
 	if (cluster_node_call(node, how->preview ? "service-state" : "restart-service",
 			      json_incref(args), &first))
@@ -77,7 +77,7 @@ static int service_restart(const char *name, const char *service, const struct c
 	bool runs = false;
 	size_t at;
 
-	if (cluster_call("status", NULL, &status))
+	if (cluster_call("status", cluster_only(name), &status))
 		return CMD_FAILED;
 	package = view_find(status, "packages", name);
 	if (!package)

@@ -88,7 +88,8 @@ static bool has_option(const struct verb_call *call, const char *option)
 static bool is_node(struct verb_call *call, const char *name)
 {
 	if (!call->status)
-		call->status = cluster_ask(cluster_self(), "status", NULL);
+		call->status = cluster_ask(cluster_self(), "status",
+					   cluster_only_these(call->operands, call->operand_count));
 	if (!call->status && !access(cmd_path(CMD_ETC, "cmclconfig"), R_OK))
 		call->status = view_from_configuration(false);
 	return view_find(call->status, "nodes", name) && !view_find(call->status, "packages", name);

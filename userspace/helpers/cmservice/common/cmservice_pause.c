@@ -41,8 +41,11 @@ void service_cmcld_path(const struct service *service, char path[BASE_PATH_MAX])
 
 bool service_is_unwatched(const struct service *service)
 {
-	const struct ipc_call call = { .op = "status", .timeout_ns = 5 * BASE_NS_PER_S };
 	const char *package = getenv("SG_PACKAGE") ?: "";
+	json_auto_t *only = utf8_pack("{s:[s]}", "packages", package);
+	const struct ipc_call call = {
+		.op = "status", .args = only, .timeout_ns = 5 * BASE_NS_PER_S,
+	};
 	char path[BASE_PATH_MAX];
 	json_t *status = NULL;
 	struct stat detached;

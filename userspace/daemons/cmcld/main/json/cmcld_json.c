@@ -8,6 +8,7 @@
 #include "cmcld_json_lan.h"
 #include "cmcld_json_run.h"
 #include "cmcld_json_storage.h"
+#include "cmcld_json_tied.h"
 
 #include "cmcld_ops_manual.h"
 #include "cmcld_ops_resource.h"
@@ -414,36 +415,51 @@ static json_t *package_json(const struct cmcld_snapshot *snapshot, int index,
 			 "subnets", subnets_json(run));
 }
 
+static json_t *package_whole_json(const struct cmcld_snapshot *snapshot, u16 i)
+{
+	struct conf_outline outline = cmcld_json_run_outline(snapshot, i);
+	const struct conf_package *run = &snapshot->conf->package[i];
+	struct conf_package former;
+	json_t *package;
+
+	if (outline.size) {
+		conf_outline_unpack(outline, &former);
+		run = &former;
+	}
+	package = package_json(snapshot, i, run);
+	if (outline.size)
+		cmcld_json_run(package, outline, snapshot->package[i].state == PKG_RUNNING);
+	cmcld_json_run_mark(package, snapshot, i, &snapshot->package[i]);
+	cmcld_json_storage_state(package, snapshot, i);
+	monitored_add(package, run);
+	cmcld_resources_of_package(snapshot, i, package);
+	cmcld_json_package_placement(package, snapshot, i);
+	cmcld_manual_of_package(snapshot, i, package);
+	json_object_set_new(package, "cause", utf8_string(cmcld_why_id(&snapshot->package[i])));
+	cmcld_json_outlook(package, snapshot, i);
+	return cmcld_stall_of_package(snapshot, i, package);
+}
+
 json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 {
 	json_t *list = json_array();
-	int i;
 
-	for (i = 0; i < snapshot->conf->package_count; i++) {
-		struct conf_outline outline = cmcld_json_run_outline(snapshot, i);
-		const struct conf_package *run = &snapshot->conf->package[i];
-		struct conf_package former;
-		json_t *package;
-
-		if (outline.size) {
-			conf_outline_unpack(outline, &former);
-			run = &former;
-		}
-		package = package_json(snapshot, i, run);
-		if (outline.size)
-			cmcld_json_run(package, outline, snapshot->package[i].state == PKG_RUNNING);
-		cmcld_json_run_mark(package, snapshot, i, &snapshot->package[i]);
-		cmcld_json_storage_state(package, snapshot, i);
-		monitored_add(package, run);
-		cmcld_resources_of_package(snapshot, i, package);
-		cmcld_json_package_placement(package, snapshot, (u16)i);
-		cmcld_manual_of_package(snapshot, i, package);
-		json_object_set_new(package, "cause",
-				    utf8_string(cmcld_why_id(&snapshot->package[i])));
-		cmcld_json_outlook(package, snapshot, (u16)i);
-		json_array_append_new(list, cmcld_stall_of_package(snapshot, i, package));
-	}
+	for (u16 i = 0; i < snapshot->conf->package_count; i++)
+		json_array_append_new(list, package_whole_json(snapshot, i));
 	cmcld_json_failover(list, snapshot);
+	return list;
+}
+
+/* Lists these packages without the fields about a failover, which need a plan for all. */
+static json_t *packages_named_json(const struct cmcld_snapshot *snapshot, const json_t *names)
+{
+	bool tied[CONF_PACKAGES_MAX];
+	json_t *list = json_array();
+
+	cmcld_json_tied(snapshot->conf, names, tied);
+	for (u16 i = 0; i < snapshot->conf->package_count; i++)
+		if (tied[i])
+			json_array_append_new(list, package_whole_json(snapshot, i));
 	return list;
 }
 
@@ -528,8 +544,8 @@ static json_t *isolation_json(const struct cmcld_snapshot *snapshot)
 			 "epoch", (json_int_t)own->epoch);
 }
 
-json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
-			  const struct cmcld_paths *paths)
+json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot, const struct cmcld_paths *paths,
+			  const json_t *names)
 {
 	const struct conf *conf = snapshot->conf;
 	json_t *nodes = json_array();
@@ -562,7 +578,9 @@ json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
 			 "late_max_ns", (json_int_t)snapshot->late_max_ns,
 			 "dropped", (json_int_t)snapshot->dropped,
 			 "heartbeat", heartbeat_json(&paths->stats, conf),
-			 "nodes", nodes, "packages", cmcld_json_packages(snapshot),
+			 "nodes", nodes,
+			 "packages", json_is_array(names) ? packages_named_json(snapshot, names) :
+							    cmcld_json_packages(snapshot),
 			 "holds", cmcld_json_holds(snapshot),
 			 "isolation", isolation_json(snapshot));
 }

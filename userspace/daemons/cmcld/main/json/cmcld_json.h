@@ -8,9 +8,9 @@
 #include "cmcld_paths.h"
 #include "cmcld_snapshot.h"
 
-/* A new object, owned by the caller; NULL: out of memory. */
-json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
-			  const struct cmcld_paths *paths);
+/* Return: a new object; NULL: out of memory. @names: see cmcld_json_tied(); NULL: all packages */
+json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot, const struct cmcld_paths *paths,
+			  const json_t *names);
 
 /* Lists for "holds" and "watch": new arrays, or NULL. Of nodes only what changes seldom. */
 json_t *cmcld_json_holds(const struct cmcld_snapshot *snapshot);
