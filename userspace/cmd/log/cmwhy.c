@@ -163,8 +163,8 @@ static const char *sole_package(const json_t *found)
 {
 	const json_t *package = json_object_get(found, "package");
 
-	if (*base_json_text(package, "lost") || !json_array_size(json_object_get(package, "steps")) ||
-	    base_json_is(package, "kind", "cluster_down"))
+	if (*base_json_text(package, "lost") || base_json_is(package, "kind", "cluster_down") ||
+	    !json_array_size(json_object_get(package, "steps")))
 		return NULL;
 	return base_json_text_or(package, "name", NULL);
 }

@@ -62,7 +62,8 @@ static int match_kinds(sd_journal *journal, const char *field, const char *packa
 
 static int match_package(sd_journal *journal, const char *package)
 {
-	return match_kinds(journal, NULL, NULL) ?: match_kinds(journal, "TOCSIN_PACKAGE", package) ?:
+	return match_kinds(journal, NULL, NULL) ?:
+	       match_kinds(journal, "TOCSIN_PACKAGE", package) ?:
 	       match_kinds(journal, "TOCSIN_PRIMARY", package);
 }
 

@@ -34,8 +34,8 @@ void cmcld_json_tied(const struct conf *conf, const json_t *names, bool tied[CON
 	memset(tied, json_array_size(names) && conf->cluster.placement.capacities.count,
 	       conf->package_count);
 	for (size_t i = 0; i < json_array_size(names); i++) {
-		const struct conf_package *package =
-			conf_package_by_name(conf, json_string_value(json_array_get(names, i)) ?: "");
+		const char *name = json_string_value(json_array_get(names, i));
+		const struct conf_package *package = conf_package_by_name(conf, name ?: "");
 
 		if (package)
 			grown = tied[package - conf->package] = true;
