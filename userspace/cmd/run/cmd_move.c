@@ -2,6 +2,7 @@
 #include "cmd_move.h"
 
 #include <stdlib.h>
+#include <base/version.h>
 #include <ipc/ipc.h>
 #include <pkg/pkg_types.h>
 
@@ -78,10 +79,23 @@ static json_t *move_of(json_t *places, const char *name)
 			 json_string_value(json_object_get(places, name)));
 }
 
-static const char *op_for(const char *member, json_t *places)
+static bool all_have_this_release(const json_t *status)
+{
+	const json_t *nodes = json_object_get(status, "nodes"), *node;
+	size_t at;
+
+	json_array_foreach(nodes, at, node)
+		if (!view_is(node, "status", "down") && !view_is(node, "version", TOCSIN_VERSION))
+			return false;
+	return json_array_size(nodes);
+}
+
+/* @status may be NULL. It saves a preview, for which the coordinator copies its state. */
+static const char *op_for(const char *member, const json_t *status, json_t *places)
 {
 	const char *first = json_object_iter_key(json_object_iter(places));
-	json_auto_t *moves = first ? utf8_pack("[o]", move_of(places, first)) : NULL;
+	json_auto_t *moves = first && !all_have_this_release(status) ?
+			     utf8_pack("[o]", move_of(places, first)) : NULL;
 
 	return moves && preview_error(member, "movepkgs", moves) == -EOPNOTSUPP ? "movepkg" :
 	       "movepkgs";
@@ -109,7 +123,7 @@ static json_t *batches_of(const char *op, const json_t *status, json_t *places)
 
 bool cmd_move_possible(const char *member, json_t *places)
 {
-	const char *op = op_for(member, places);
+	const char *op = op_for(member, NULL, places);
 	json_auto_t *batches = batches_of(op, NULL, places);
 
 	for (size_t at = 0; at < json_array_size(batches); at++)
@@ -278,7 +292,7 @@ static int batches_check(const struct job *job, json_t *batches)
 int cmd_move(const struct cmd_move *move, json_t *places)
 {
 	json_auto_t *first = status_ask(move->member, places);
-	const struct job job = { move, op_for(move->member, places), first, places };
+	const struct job job = { move, op_for(move->member, first, places), first, places };
 	json_auto_t *batches = batches_of(job.op, first, places);
 	int code = CMD_OK;
 
