@@ -331,13 +331,13 @@ static void holds_are_told(void **state)
 /* Return: the initials of the packages in the answer to a request for @names, which it takes. */
 static const char *listed(struct world *world, json_t *names)
 {
+	json_auto_t *args = json_pack("{s:o*}", "packages", names);
 	static char initials[8];
 	json_t *package;
 	size_t at;
 
 	json_decref(world->status);
-	world->status = cmcld_json_status(world->snapshot, world->paths, names);
-	json_decref(names);
+	world->status = cmcld_json_status(world->snapshot, world->paths, args);
 	memset(initials, 0, sizeof(initials));
 	json_array_foreach(json_object_get(world->status, "packages"), at, package)
 		initials[at] = *text_of(package, "name");

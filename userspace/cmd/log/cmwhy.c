@@ -118,10 +118,14 @@ static int list(const struct options *options, const char *package)
 	return CMD_OK;
 }
 
-/* A member's, else this node's, or an empty one. Only nodes that have just answered are asked. */
-static json_t *status_get(const json_t *nodes)
+/*
+ * A member's, else this node's, or an empty one. Only nodes that have just answered are asked.
+ * @only: the one package that matters, or NULL
+ */
+static json_t *status_get(const json_t *nodes, const char *only)
 {
-	json_auto_t *own = cluster_answer(NULL, "cmcld", "status", NULL, STATUS_NS);
+	json_t *args = only ? utf8_pack("{s:[s],s:b}", "packages", only, "failover", true) : NULL;
+	json_auto_t *own = cluster_answer(NULL, "cmcld", "status", args, STATUS_NS);
 	json_auto_t *reports = NULL;
 	json_auto_t *reachable = utf8_pack("{s:s,s:[]}", "self", cluster_self(), "nodes");
 	json_t *node;
@@ -141,7 +145,7 @@ static bool fails_checks(const char *package, const char *node)
 {
 	json_auto_t *only = utf8_pack("{s:s,s:[{s:s}]}", "self", cluster_self(), "nodes", "name",
 				      node);
-	json_auto_t *reports = reports_ask(cmd_path(CMD_RUN, "."), only, STATUS_NS);
+	json_auto_t *reports = reports_ask_briefly(cmd_path(CMD_RUN, "."), only, STATUS_NS);
 	const json_t *all = json_object_get(reports_get(reports, node, "cmclconfd"), "packages");
 
 	return base_json_int(json_object_get(all, package), "errors");
@@ -278,9 +282,10 @@ static int tell(const struct options *options, const char *package)
 	if (found)
 		incident_refresh(options, package, &found, nodes);
 	crowded_out_events_fetch(options, found, nodes);
-	status = status_get(nodes);
+	status = status_get(nodes, strcmp(package ?: "", sole_package(found) ?: "") ? NULL :
+				   package);
 	if (reports_is_member(status))
-		reports = reports_ask(cmd_path(CMD_RUN, "."), status, REPORTS_NS);
+		reports = reports_ask_briefly(cmd_path(CMD_RUN, "."), status, REPORTS_NS);
 	if (options->redact)
 		sources_redact(nodes, &status, &reports);
 	history = cluster_answer(NULL, "cmclconfd", "history-list", json_object(), STATUS_NS);

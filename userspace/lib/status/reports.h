@@ -47,6 +47,8 @@ json_t *reports_collect(const json_t *status, size_t at_once,
  * Return: new reports.
  */
 json_t *reports_ask(const char *run, const json_t *status, u64 patience_ns);
+/* The same, but the status of another node need not list any package. */
+json_t *reports_ask_briefly(const char *run, const json_t *status, u64 patience_ns);
 
 /* @answer: borrowed; NULL if the request has failed; JSON's null if the time ran out. */
 void reports_put(json_t *reports, const char *node, const char *daemon, json_t *answer);

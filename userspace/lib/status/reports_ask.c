@@ -53,13 +53,16 @@ json_t *reports_collect(const json_t *status, size_t at_once,
 struct client {
 	const char *run, *self;
 	u64 until_ns;
+	bool brief;
 };
 
 static json_t *client_ask(const void *arg, const json_t *question)
 {
 	const struct client *client = arg;
 	const char *node = base_json_text(question, "node");
-	struct ipc_call call = { .op = base_json_text(question, "op") };
+	json_auto_t *args = client->brief && base_json_is(question, "daemon", "cmcld") ?
+			    utf8_pack("{s:[]}", "packages") : NULL;
+	struct ipc_call call = { .op = base_json_text(question, "op"), .args = args };
 	u64 now = base_clock_ns();
 	json_t *answer = NULL;
 	int err;
@@ -79,12 +82,22 @@ static json_t *client_ask(const void *arg, const json_t *question)
 	       json_false() : NULL;
 }
 
-json_t *reports_ask(const char *run, const json_t *status, u64 patience_ns)
+static json_t *ask(const char *run, const json_t *status, u64 patience_ns, bool brief)
 {
 	const struct client client = {
 		.run = run, .self = base_json_text(status, "self"),
-		.until_ns = base_clock_ns() + patience_ns,
+		.until_ns = base_clock_ns() + patience_ns, .brief = brief,
 	};
 
 	return reports_collect(status, THREADS, client_ask, &client);
+}
+
+json_t *reports_ask(const char *run, const json_t *status, u64 patience_ns)
+{
+	return ask(run, status, patience_ns, false);
+}
+
+json_t *reports_ask_briefly(const char *run, const json_t *status, u64 patience_ns)
+{
+	return ask(run, status, patience_ns, true);
 }

@@ -150,7 +150,7 @@ static void handle_status(struct cmcld_server *server, struct ipc_request *reque
 
 	snapshot = cmcld_snapshot_get(server->config.publisher);
 	if (snapshot)
-		status = cmcld_json_status(snapshot, paths, json_object_get(args, "packages"));
+		status = cmcld_json_status(snapshot, paths, args);
 	cmcld_snapshot_put(server->config.publisher);
 	if (status) {
 		cmcld_space_report(server->space, status);

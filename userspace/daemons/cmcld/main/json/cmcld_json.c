@@ -440,27 +440,30 @@ static json_t *package_whole_json(const struct cmcld_snapshot *snapshot, u16 i)
 	return cmcld_stall_of_package(snapshot, i, package);
 }
 
-json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
+static json_t *packages_json(const struct cmcld_snapshot *snapshot, const json_t *args)
 {
-	json_t *list = json_array();
+	const json_t *names = json_object_get(args, "packages");
+	bool all = !json_is_array(names), tied[CONF_PACKAGES_MAX];
+	bool planned = (all || base_json_flag(args, "failover")) &&
+		       cmcld_json_failover_plan(snapshot);
+	json_t *list = json_array(), *package;
 
-	for (u16 i = 0; i < snapshot->conf->package_count; i++)
-		json_array_append_new(list, package_whole_json(snapshot, i));
-	cmcld_json_failover(list, snapshot);
+	if (!all)
+		cmcld_json_tied(snapshot->conf, names, tied);
+	for (u16 i = 0; i < snapshot->conf->package_count; i++) {
+		if (!all && !tied[i])
+			continue;
+		package = package_whole_json(snapshot, i);
+		if (planned)
+			cmcld_json_failover(package, snapshot->conf, i);
+		json_array_append_new(list, package);
+	}
 	return list;
 }
 
-/* Lists these packages without the fields about a failover, which need a plan for all. */
-static json_t *packages_named_json(const struct cmcld_snapshot *snapshot, const json_t *names)
+json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 {
-	bool tied[CONF_PACKAGES_MAX];
-	json_t *list = json_array();
-
-	cmcld_json_tied(snapshot->conf, names, tied);
-	for (u16 i = 0; i < snapshot->conf->package_count; i++)
-		if (tied[i])
-			json_array_append_new(list, package_whole_json(snapshot, i));
-	return list;
+	return packages_json(snapshot, NULL);
 }
 
 /* ---- holds ---- */
@@ -545,7 +548,7 @@ static json_t *isolation_json(const struct cmcld_snapshot *snapshot)
 }
 
 json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot, const struct cmcld_paths *paths,
-			  const json_t *names)
+			  const json_t *args)
 {
 	const struct conf *conf = snapshot->conf;
 	json_t *nodes = json_array();
@@ -578,9 +581,7 @@ json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot, const struct cm
 			 "late_max_ns", (json_int_t)snapshot->late_max_ns,
 			 "dropped", (json_int_t)snapshot->dropped,
 			 "heartbeat", heartbeat_json(&paths->stats, conf),
-			 "nodes", nodes,
-			 "packages", json_is_array(names) ? packages_named_json(snapshot, names) :
-							    cmcld_json_packages(snapshot),
+			 "nodes", nodes, "packages", packages_json(snapshot, args),
 			 "holds", cmcld_json_holds(snapshot),
 			 "isolation", isolation_json(snapshot));
 }

@@ -8,9 +8,9 @@
 #include "cmcld_paths.h"
 #include "cmcld_snapshot.h"
 
-/* Return: a new object; NULL: out of memory. @names: see cmcld_json_tied(); NULL: all packages */
+/* Return: a new object; NULL: out of memory. @args: those of the request, or NULL */
 json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot, const struct cmcld_paths *paths,
-			  const json_t *names);
+			  const json_t *args);
 
 /* Lists for "holds" and "watch": new arrays, or NULL. Of nodes only what changes seldom. */
 json_t *cmcld_json_holds(const struct cmcld_snapshot *snapshot);

@@ -15,13 +15,14 @@ static struct {
 	struct pkg_failover_answer answer[CONF_PACKAGES_MAX];
 } last;
 
-/* Return: false without memory. */
-static bool answers_update(const struct cmcld_snapshot *snapshot)
+bool cmcld_json_failover_plan(const struct cmcld_snapshot *snapshot)
 {
 	const struct conf *conf = snapshot->conf;
 	size_t size = conf->package_count * sizeof(last.facts[0]);
 	struct pkg *work;
 
+	if (!snapshot->failover_members.count || !conf->package_count)
+		return false;
 	if (last.conf == conf && last.generation == conf->cluster.generation &&
 	    !memcmp(&last.members, &snapshot->failover_members, sizeof(last.members)) &&
 	    !memcmp(last.facts, snapshot->failover, size))
@@ -82,24 +83,16 @@ static void unready_add(json_t *nodes, const struct conf_package *package,
 	}
 }
 
-void cmcld_json_failover(json_t *packages, const struct cmcld_snapshot *snapshot)
+void cmcld_json_failover(json_t *out, const struct conf *conf, u16 index)
 {
-	const struct conf *conf = snapshot->conf;
+	const struct pkg_failover_answer *answer = &last.answer[index];
+	const struct conf_node *node = conf_node_by_id(conf, answer->node);
 
-	if (!snapshot->failover_members.count || !conf->package_count || !answers_update(snapshot))
+	unready_add(json_object_get(out, "nodes"), &conf->package[index], &last.facts[index]);
+	if (answer->verdict == PKG_FAILOVER_IDLE)
 		return;
-	for (u16 i = 0; i < conf->package_count; i++) {
-		const struct pkg_failover_answer *answer = &last.answer[i];
-		const struct conf_node *node = conf_node_by_id(conf, answer->node);
-		json_t *out = json_array_get(packages, i);
-
-		unready_add(json_object_get(out, "nodes"), &conf->package[i], &last.facts[i]);
-		if (answer->verdict == PKG_FAILOVER_IDLE)
-			continue;
-		json_object_set_new(out, "failover",
-				    utf8_string(pkg_failover_name(answer->verdict)));
-		if (node)
-			json_object_set_new(out, "failover_node", utf8_string(node->name));
-		why_add(out, conf, i, node ? node->name : NULL);
-	}
+	json_object_set_new(out, "failover", utf8_string(pkg_failover_name(answer->verdict)));
+	if (node)
+		json_object_set_new(out, "failover_node", utf8_string(node->name));
+	why_add(out, conf, index, node ? node->name : NULL);
 }

@@ -7,7 +7,9 @@
 
 #include "cmcld_snapshot.h"
 
-/* Adds the answers to @packages, the list of all.  Without memory it adds none. */
-void cmcld_json_failover(json_t *packages, const struct cmcld_snapshot *snapshot);
+/* Plans for all packages.  Return: false if there are no answers, as without memory. */
+bool cmcld_json_failover_plan(const struct cmcld_snapshot *snapshot);
+/* Adds to @out the answer for the package @index from that plan. */
+void cmcld_json_failover(json_t *out, const struct conf *conf, u16 index);
 
 #endif
