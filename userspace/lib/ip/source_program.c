@@ -316,12 +316,14 @@ static int choice_store(const struct source_programs *programs,
 		{ .link = choice[1].link },
 	};
 	struct stat st;
+	u64 id;
 
+	if (fstat(cgroup_fd, &st))
+		return -errno;
+	id = st.st_ino;
 	memcpy(&stored[0].address.s6_addr[12], choice[0].address.byte, 4);
 	memcpy(&stored[1].address, choice[1].address.byte, 16);
-	return fstat(cgroup_fd, &st) ? -errno :
-	       base_bpf_element(programs->choices_fd, BPF_MAP_UPDATE_ELEM, &(u64){ st.st_ino },
-				stored);
+	return base_bpf_element(programs->choices_fd, BPF_MAP_UPDATE_ELEM, &id, stored);
 }
 
 /* The new program comes first, so that no packet leaves in between with the node's address. */
