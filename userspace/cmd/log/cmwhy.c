@@ -118,10 +118,14 @@ static int list(const struct options *options, const char *package)
 	return CMD_OK;
 }
 
-/* A member's, else this node's, or an empty one. Only nodes that have just answered are asked. */
-static json_t *status_get(const json_t *nodes)
+/*
+ * A member's, else this node's, or an empty one. Only nodes that have just answered are asked.
+ * @only: the one package that matters, or NULL
+ */
+static json_t *status_get(const json_t *nodes, const char *only)
 {
-	json_auto_t *own = cluster_answer(NULL, "cmcld", "status", NULL, STATUS_NS);
+	json_t *args = only ? utf8_pack("{s:[s],s:b}", "packages", only, "failover", true) : NULL;
+	json_auto_t *own = cluster_answer(NULL, "cmcld", "status", args, STATUS_NS);
 	json_auto_t *reports = NULL;
 	json_auto_t *reachable = utf8_pack("{s:s,s:[]}", "self", cluster_self(), "nodes");
 	json_t *node;
@@ -141,7 +145,7 @@ static bool fails_checks(const char *package, const char *node)
 {
 	json_auto_t *only = utf8_pack("{s:s,s:[{s:s}]}", "self", cluster_self(), "nodes", "name",
 				      node);
-	json_auto_t *reports = reports_ask(cmd_path(CMD_RUN, "."), only, STATUS_NS);
+	json_auto_t *reports = reports_ask_briefly(cmd_path(CMD_RUN, "."), only, STATUS_NS);
 	const json_t *all = json_object_get(reports_get(reports, node, "cmclconfd"), "packages");
 
 	return base_json_int(json_object_get(all, package), "errors");
@@ -158,6 +162,17 @@ static bool may_move(const char *package, const char *node)
 			    "to", node) && !fails_checks(package, node);
 }
 
+/* Return: the package of a story in which no other has a part. A node may be reset for any. */
+static const char *sole_package(const json_t *found)
+{
+	const json_t *package = json_object_get(found, "package");
+
+	if (*base_json_text(package, "lost") || base_json_is(package, "kind", "cluster_down") ||
+	    !json_array_size(json_object_get(package, "steps")))
+		return NULL;
+	return base_json_text_or(package, "name", NULL);
+}
+
 static json_t *events_args(const struct options *options, const json_t *found)
 {
 	const json_t *incident = json_object_get(found, "incident");
@@ -166,8 +181,9 @@ static json_t *events_args(const struct options *options, const json_t *found)
 		       options->since;
 	double until = options->incident && begin > 0 ? begin + AROUND_S : options->until;
 
-	return utf8_pack("{s:f,s:o*,s:i}", "since", since, "until",
-			 until > 0 ? json_real(until) : NULL, "limit", LIMIT);
+	return utf8_pack("{s:f,s:o*,s:i,s:s*}", "since", since, "until",
+			 until > 0 ? json_real(until) : NULL, "limit", LIMIT,
+			 "about", sole_package(found));
 }
 
 /* A node answers with its newest events. Do they begin only after the incident has begun? */
@@ -266,9 +282,10 @@ static int tell(const struct options *options, const char *package)
 	if (found)
 		incident_refresh(options, package, &found, nodes);
 	crowded_out_events_fetch(options, found, nodes);
-	status = status_get(nodes);
+	status = status_get(nodes, strcmp(package ?: "", sole_package(found) ?: "") ? NULL :
+				   package);
 	if (reports_is_member(status))
-		reports = reports_ask(cmd_path(CMD_RUN, "."), status, REPORTS_NS);
+		reports = reports_ask_briefly(cmd_path(CMD_RUN, "."), status, REPORTS_NS);
 	if (options->redact)
 		sources_redact(nodes, &status, &reports);
 	history = cluster_answer(NULL, "cmclconfd", "history-list", json_object(), STATUS_NS);
