@@ -1,15 +1,19 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What one command costs all nodes together, for "bench-commands"."""
 import collections
+import statistics
 import time
 
 import rest_meter
 from scale_units import PATIENCE_S
 
-REST_S = 10         # twice the interval of the probes
+# The probes come in bursts, so the cost at rest is even only over a multiple of their interval.
+PROBES_S = 5
 SLICE_S = 1
 # A slice is quiet if it has no more than so many times the CPU time at rest, and this much more.
 QUIET_FACTOR, QUIET_CPU_S = 1.5, 0.02
+# Nodes that use so many CPUs are still at work, however evenly.
+BUSY_RATE = 0.7
 AFTERMATH_MAX_S = 120
 Cost = collections.namedtuple("Cost", "wall_s cpu_s")
 
@@ -42,15 +46,15 @@ class Meter:
         return (self._cpu_s() - before) / (time.monotonic() - begin)
 
     def calibrate(self):
-        """Measures the rest, once two measurements in a row agree."""
+        """Measures the rest, once three measurements in a row agree."""
         self._stand_ins = {node: rest_meter.stand_ins(node) for node in self._nodes}
         self._stand_ins_s = dict.fromkeys(self._nodes, 0)
-        deadline, last = time.monotonic() + PATIENCE_S, self._rate(REST_S / 2)
-        while not last / QUIET_FACTOR <= (rate := self._rate(REST_S)) <= last * QUIET_FACTOR:
+        deadline, rates = time.monotonic() + PATIENCE_S, []
+        while len(rates) < 3 or not min(rates[-3:]) * QUIET_FACTOR > max(rates[-3:]) < BUSY_RATE:
             if time.monotonic() > deadline:
                 raise TimeoutError("the nodes come to no rest")
-            last = rate
-        self._rest_rate, self._empty = rate, Cost(0, 0)
+            rates.append(self._rate(PROBES_S))
+        self._rest_rate, self._empty = statistics.median(rates[-3:]), Cost(0, 0)
         self._empty = min(self.measure(self._nodes[0], "true", False) for _ in range(5))
 
     def wait_quiet(self):
@@ -67,5 +71,6 @@ class Meter:
         if changes:
             time.sleep(SLICE_S)
             self.wait_quiet()
+            time.sleep(-(time.monotonic() - begin) % PROBES_S)
         cpu_s = self._cpu_s() - before - self._rest_rate * (time.monotonic() - begin)
         return Cost(max(wall_s - self._empty.wall_s, 0), max(cpu_s - self._empty.cpu_s, 0))

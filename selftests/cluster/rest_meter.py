@@ -65,8 +65,8 @@ def stand_ins(node):
 def cpu_s(node, its_stand_ins):
     """The CPU time of all processes that the node has had, and that of its stand-in."""
     cpu = dict(map(str.split, pathlib.Path(node.cgroup, "cpu.stat").read_text().splitlines()))
-    stand_in_ns = sum(int((process / "schedstat").read_text().split()[0])
-                      for process in its_stand_ins)
+    stand_in_ns = sum(int((thread / "schedstat").read_text().split()[0])
+                      for process in its_stand_ins for thread in (process / "task").iterdir())
     return int(cpu["usage_usec"]) / 1e6, stand_in_ns / 1e9
 
 
