@@ -363,6 +363,20 @@ static void named_packages_come_with_those_tied_to_them(void **state)
 	assert_string_equal(listed(world, json_pack("[s]", "c")), "wabcd");
 }
 
+static void places_are_those_of_the_whole_status(void **state)
+{
+	struct world *world = *state;
+	json_auto_t *args = json_pack("{s:b}", "places", true);
+	json_auto_t *places = cmcld_json_status(world->snapshot, world->paths, args);
+	json_t *whole = json_array_get(json_object_get(world->status, "packages"), 0), *value;
+	json_t *brief = json_array_get(json_object_get(places, "packages"), 0);
+	const char *key;
+
+	assert_int_equal(json_object_size(brief), 3);
+	json_object_foreach(brief, key, value)
+		assert_true(json_equal(value, json_object_get(whole, key)));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -376,6 +390,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(halted_states_are_told_apart, setup, teardown),
 		cmocka_unit_test_setup_teardown(no_text_hides_a_package, setup, teardown),
 		cmocka_unit_test_setup_teardown(named_packages_come_with_those_tied_to_them, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(places_are_those_of_the_whole_status, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(holds_are_told, setup, teardown),
 	};

@@ -25,9 +25,9 @@ static u64 cpu_ns(void)
 }
 
 /* Reading the document costs about as much as writing it. */
-json_t *clconfd_watch_status(const struct clconfd *daemon, u64 *pause_ns)
+static json_t *status_ask(const struct clconfd *daemon, json_t *args, u64 *pause_ns)
 {
-	const struct ipc_call call = { .op = "status", .timeout_ns = ANSWER_NS };
+	const struct ipc_call call = { .op = "status", .args = args, .timeout_ns = ANSWER_NS };
 	u64 begin_ns = cpu_ns(), wanted_ns;
 	json_t *reply = NULL;
 
@@ -39,6 +39,18 @@ json_t *clconfd_watch_status(const struct clconfd *daemon, u64 *pause_ns)
 	if (wanted_ns > *pause_ns)
 		*pause_ns = wanted_ns < PAUSE_NS_MAX ? wanted_ns : PAUSE_NS_MAX;
 	return reply;
+}
+
+json_t *clconfd_watch_status(const struct clconfd *daemon, u64 *pause_ns)
+{
+	return status_ask(daemon, NULL, pause_ns);
+}
+
+json_t *clconfd_watch_places(const struct clconfd *daemon, u64 *pause_ns)
+{
+	json_auto_t *args = utf8_pack("{s:b}", "places", true);
+
+	return status_ask(daemon, args, pause_ns);
 }
 
 u64 clconfd_watch_stamp(const char *path)

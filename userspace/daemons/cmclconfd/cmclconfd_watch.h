@@ -17,6 +17,8 @@ int clconfd_watch_thread(void *(*run)(void *arg), void *arg);
  * Return: a new status document, or NULL.
  */
 json_t *clconfd_watch_status(const struct clconfd *daemon, u64 *pause_ns);
+/* The same with only the name, state and node of each failover package, which is much cheaper. */
+json_t *clconfd_watch_places(const struct clconfd *daemon, u64 *pause_ns);
 
 /* Return: a number that changes when the file does; 0: there is no such file. */
 u64 clconfd_watch_stamp(const char *path);

@@ -57,14 +57,6 @@ const struct conf *clconfd_conf_installed(const struct clconfd *daemon)
 	return conf;
 }
 
-struct conf *clconfd_store_conf(const struct clconfd *daemon)
-{
-	struct conf *conf;
-
-	installed_conf_load(clconfd_etc(daemon, "cmclconfig"), &conf, NULL);
-	return conf;
-}
-
 int clconfd_store_sync(const struct clconfd *daemon)
 {
 	int fd = open(daemon->options.etc, O_RDONLY | O_DIRECTORY | O_CLOEXEC);

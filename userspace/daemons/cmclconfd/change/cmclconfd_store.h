@@ -37,8 +37,6 @@ ssize_t clconfd_store_current(const struct clconfd *daemon, char **data,
 
 /* The same, as clconfd_conf_decode() shares it. NULL: none, or damaged. */
 const struct conf *clconfd_conf_installed(const struct clconfd *daemon);
-/* A copy of its own, which the caller frees. */
-struct conf *clconfd_store_conf(const struct clconfd *daemon);
 
 /* Is one prepared? 0, -ENOENT, or -EINVAL: damaged. @data may be NULL. */
 int clconfd_store_staged(const struct clconfd *daemon, struct clconfd_staged *staged,

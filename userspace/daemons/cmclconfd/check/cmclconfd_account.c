@@ -229,7 +229,7 @@ void clconfd_accounts_compare(const struct clconfd *daemon, const struct conf *c
 
 			if (!own.used)
 				continue;
-			status = status ?: clconfd_watch_status(daemon, &pause_ns) ?: json_object();
+			status = status ?: clconfd_watch_places(daemon, &pause_ns) ?: json_object();
 			if (!model.used ||
 			    base_json_is(base_json_named(json_object_get(status, "packages"), name),
 					 "node", own.node))

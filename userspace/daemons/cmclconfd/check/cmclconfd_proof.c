@@ -65,16 +65,15 @@ void clconfd_proofs_fetch(const struct clconfd *daemon, const json_t *status)
 {
 	static u64 due_ns;
 	const json_t *node;
-	struct conf *conf;
+	clconfd_conf_auto_t *conf = NULL;
 	size_t at;
 
 	if (base_clock_ns() < due_ns || !lacks_proof(status))
 		return;
 	due_ns = base_clock_ns() + PAUSE_NS;
-	conf = clconfd_store_conf(daemon);
+	conf = clconfd_conf_installed(daemon);
 	json_array_foreach(json_object_get(status, "nodes"), at, node)
 		if (conf && base_json_is(node, "status", "up") &&
 		    !base_json_is(node, "name", daemon->options.node))
 			member_ask(daemon, conf, base_json_text(node, "name"));
-	free(conf);
 }

@@ -70,14 +70,15 @@ static struct {
  * @joined_ns: when this node was first seen as a member; 0: it is none
  * @has_choice: a failback or a preference may move a package to this node
  * @status, @conf: loaded only for a turn in which something is to do
+ * @packages: those of @status, by name
  * @incarnation: of this node's cmcld
  */
 struct standby {
 	const struct clconfd *daemon;
 	u64 conf_stamp, events_stamp, sweep_ns, forget_ns, sweeps, joined_ns;
-	json_t *plans, *synced, *status, *agreed;
+	json_t *plans, *synced, *status, *packages, *agreed;
 	bool has_choice;
-	struct conf *conf;
+	const struct conf *conf;
 	char incarnation[CLCONFD_ID_MAX];
 };
 
@@ -154,14 +155,13 @@ json_t *clconfd_standby_fresh(const struct clconfd *daemon, const struct conf *c
 
 static void run_fresh(struct ipc_job *job)
 {
-	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	clconfd_conf_auto_t *conf = clconfd_conf_installed(clconfd_of(job));
 
 	if (conf)
 		job->result = clconfd_standby_fresh(clconfd_of(job), conf,
 						    json_object_get(job->args, "fresh"));
 	else
 		ipc_job_fail(job, ENOENT, "no configuration can be read on this node");
-	free(conf);
 }
 
 void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
@@ -203,7 +203,7 @@ void clconfd_standby_renew(const char *package)
 
 static const struct conf_node *conf_load(struct standby *standby)
 {
-	standby->conf = standby->conf ?: clconfd_store_conf(standby->daemon);
+	standby->conf = standby->conf ?: clconfd_conf_installed(standby->daemon);
 	return standby->conf ? conf_node_by_name(standby->conf, standby->daemon->options.node) :
 	       NULL;
 }
@@ -328,10 +328,10 @@ static bool is_due(const json_t *plan, json_int_t stamp)
 /* ---- checking ---- */
 
 /* A start or a halt has the disks to itself, and what a check saw of it would be no fault. */
-static enum place place_of(const json_t *status, const char *name)
+static enum place place_of(const struct standby *standby, const char *name)
 {
-	const json_t *package = base_json_named(json_object_get(status, "packages"), name);
-	const char *self = base_json_text(status, "self");
+	const json_t *package = json_object_get(standby->packages, name);
+	const char *self = base_json_text(standby->status, "self");
 	const json_t *instance = base_json_named(json_object_get(package, "instances"), self);
 	const json_t *part = instance ?: package;
 	bool here = instance || base_json_is(package, "node", self);
@@ -349,11 +349,25 @@ static bool has_events(const struct standby *standby)
 									SPOOL_NAME));
 }
 
+static void status_forget(struct standby *standby)
+{
+	json_object_clear(standby->packages);
+	json_decref(standby->status);
+	standby->status = NULL;
+}
+
+/* Only the agreement on the files needs more than the places. */
 static void status_update(struct standby *standby, u64 *pause_ns)
 {
+	json_t *package;
+	size_t at;
+
 	standby->events_stamp = clconfd_watch_stamp(clconfd_run(standby->daemon, SPOOL_NAME));
-	json_decref(standby->status);
-	standby->status = clconfd_watch_status(standby->daemon, pause_ns);
+	status_forget(standby);
+	standby->status = standby->has_choice ? clconfd_watch_status(standby->daemon, pause_ns) :
+						clconfd_watch_places(standby->daemon, pause_ns);
+	json_array_foreach(json_object_get(standby->status, "packages"), at, package)
+		utf8_object_set(standby->packages, base_json_text(package, "name"), package);
 }
 
 static void tell(const struct standby *standby, const char *name, json_t *plan)
@@ -377,7 +391,7 @@ static unsigned int parts_of(const json_t *plan, json_int_t stamp, bool here)
 /* Return: it has taken its turn. */
 static bool check_if_due(struct standby *standby, const char *name, json_t *plan)
 {
-	enum place place = place_of(standby->status, name);
+	enum place place = place_of(standby, name);
 	json_int_t stamp = place == PLACE_UNSETTLED ? 0 : files_stamp(plan);
 	const struct conf_package *package;
 	const struct conf_node *self;
@@ -404,7 +418,7 @@ static bool check_if_due(struct standby *standby, const char *name, json_t *plan
 	news = failed != base_json_flag(plan, "failed");
 	if (failed && (news || has_events(standby)))
 		status_update(standby, &pause_ns);
-	if (place_of(standby->status, name) != place) {
+	if (place_of(standby, name) != place) {
 		json_decref(findings);
 		return true;
 	}
@@ -538,6 +552,7 @@ static void *run(void *arg)
 {
 	struct standby standby = {
 		.daemon = arg, .synced = json_object(), .agreed = json_object(),
+		.packages = json_object(),
 	};
 
 	/* Of this thread only, and of the programs that it starts. */
@@ -548,9 +563,8 @@ static void *run(void *arg)
 		struct timespec until;
 
 		turn(&standby, &pause_ns);
-		json_decref(standby.status);
-		free(standby.conf);
-		standby.status = NULL;
+		status_forget(&standby);
+		clconfd_conf_put(&standby.conf);
 		standby.conf = NULL;
 		clock_gettime(CLOCK_MONOTONIC, &until);
 		until.tv_sec += (time_t)(pause_ns / BASE_NS_PER_S);

@@ -101,16 +101,14 @@ static void run_target(struct ipc_job *job)
 	json_auto_t *names = one ? utf8_pack("[O]", one) :
 			     json_incref(json_object_get(job->args, "packages"));
 	json_auto_t *faults = json_array();
-	struct conf *conf = malloc(sizeof(*conf));
 	u64 until_ns = base_clock_ns() + BEGIN_NS;
 	const char *reason;
-	bool known = conf && !conf_decode(conf, job->data, job->size, &reason);
+	clconfd_conf_auto_t *conf = clconfd_conf_decode(job->data, job->size, &reason);
 	size_t count = 0;
 
 	do {
 		const char *name = json_string_value(json_array_get(names, count)) ?: "";
-		const struct conf_package *package = known ? conf_package_by_name(conf, name) :
-							     NULL;
+		const struct conf_package *package = conf ? conf_package_by_name(conf, name) : NULL;
 
 		if (package)
 			target_check(clconfd_of(job), conf, package,
@@ -122,7 +120,6 @@ static void run_target(struct ipc_job *job)
 		job->result = utf8_pack("{s:o, s:i}", "faults",
 					clconfd_verify_told(json_incref(faults)), "checked",
 					(int)count);
-	free(conf);
 }
 
 void clconfd_target(struct ipc_request *request, json_t *args, void *arg)

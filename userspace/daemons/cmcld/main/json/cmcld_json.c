@@ -440,11 +440,25 @@ static json_t *package_whole_json(const struct cmcld_snapshot *snapshot, u16 i)
 	return cmcld_stall_of_package(snapshot, i, package);
 }
 
+/* Only says where a package is. One with instances, or whose record may be stale, is whole. */
+static json_t *package_place_json(const struct cmcld_snapshot *snapshot, u16 i)
+{
+	const struct conf_package *package = &snapshot->conf->package[i];
+	const struct pkg_status *status = &snapshot->package[i];
+
+	if (package->type != CONF_FAILOVER || snapshot->stalled || snapshot->overdue)
+		return package_whole_json(snapshot, i);
+	return utf8_pack("{s:s, s:s, s:o}", "name", package->name,
+			 "state", cmcld_json_package_state(status),
+			 "node", name_or_null(snapshot->conf, status->node));
+}
+
 static json_t *packages_json(const struct cmcld_snapshot *snapshot, const json_t *args)
 {
 	const json_t *names = json_object_get(args, "packages");
 	bool all = !json_is_array(names), tied[CONF_PACKAGES_MAX];
-	bool planned = (all || base_json_flag(args, "failover")) &&
+	bool places = base_json_flag(args, "places");
+	bool planned = !places && (all || base_json_flag(args, "failover")) &&
 		       cmcld_json_failover_plan(snapshot);
 	json_t *list = json_array(), *package;
 
@@ -453,7 +467,8 @@ static json_t *packages_json(const struct cmcld_snapshot *snapshot, const json_t
 	for (u16 i = 0; i < snapshot->conf->package_count; i++) {
 		if (!all && !tied[i])
 			continue;
-		package = package_whole_json(snapshot, i);
+		package = places ? package_place_json(snapshot, i) :
+				   package_whole_json(snapshot, i);
 		if (planned)
 			cmcld_json_failover(package, snapshot->conf, i);
 		json_array_append_new(list, package);
