@@ -98,7 +98,7 @@ COMMANDS := $(filter-out cmd_%,$(sort $(notdir $(basename $(wildcard cmd/*/cm*.c
 .PHONY: all tests unit sim man install
 # Of all else a missing file is made again, also where what is made of it is newer.
 .SECONDARY: $(GEN_H:.h=.c)
-all: $(LIBS) $(PROGS) $(B)/sbin/crm
+all: $(GEN_H) $(LIBS) $(PROGS) $(B)/sbin/crm
 tests: unit sim
 unit: $(UNIT)
 sim: $(if $(SIM_SRC),$(B)/test/tocsin-sim)
