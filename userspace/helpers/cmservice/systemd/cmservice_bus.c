@@ -326,11 +326,18 @@ int service_bus_loaded(const char *pattern, json_t *set)
 	return err;
 }
 
-u64 service_bus_number(const char *unit, const char *name)
+json_t *service_bus_value(const char *unit, const char *name)
 {
-	json_auto_t *value = NULL;
+	json_t *value = NULL;
 
 	property_get(&value, unit, SYSTEMD ".Service", name);
+	return value;
+}
+
+u64 service_bus_number(const char *unit, const char *name)
+{
+	json_auto_t *value = service_bus_value(unit, name);
+
 	return (u64)json_integer_value(value);
 }
 

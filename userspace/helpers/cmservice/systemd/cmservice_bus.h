@@ -120,6 +120,8 @@ int service_bus_activity(const char *unit, struct unit_state *state);
 bool service_bus_has_unloaded(const char *unit);
 /* A string, or a boolean as "yes" or "no", of the interface of its type; "" on failure. */
 const char *service_bus_property(const char *unit, const char *name);
+/* Any property of the interface Service, as a new value; a structure is a list. NULL: failure. */
+json_t *service_bus_value(const char *unit, const char *name);
 /* Of a list of the interface Unit, such as After, an entry that contains @part; "": none. */
 const char *service_bus_related(const char *unit, const char *name, const char *part);
 /* Add all of such a list to @set. */

@@ -1,53 +1,53 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What a unit needs of this node, and how it depends on Tocsin's own units. */
+#include "cmservice_program.h"
 #include "cmservice_unit.h"
 
+#include <grp.h>
+#include <limits.h>
 #include <pwd.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <unistd.h>
 
-/* A program in another directory may come with the storage of this package, or of another one. */
-static bool is_of_system(const char *path)
-{
-	static const char *const places[] = {
-		"/bin/", "/sbin/", "/usr/bin/", "/usr/sbin/", "/usr/lib/", "/usr/libexec/",
-		"/usr/local/bin/", "/usr/local/sbin/",
-	};
-	char target;
-
-	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]); i++)
-		if (!strncmp(path, places[i], strlen(places[i])))
-			return readlink(path, &target, 1) < 0;
-	return false;
-}
+#define ADMIN_DIR	"/etc/systemd/system"
 
 static void program_check(const struct unit_command *command, void *arg)
 {
 	struct service *service = arg;
 
-	if (!command->may_fail && is_of_system(command->path) && access(command->path, X_OK))
+	if (!command->may_fail && service_program_is_of_system(command->path) &&
+	    access(command->path, X_OK))
 		base_str_print(service->why, sizeof(service->why), "%s runs %s: %s; install it on "
 			       "this node", service->unit, command->path, strerror(errno));
 }
 
-static void user_check(struct service *service)
+static void account_check(struct service *service, bool is_user)
 {
-	char user[256];
+	const char *key = is_user ? "User" : "Group";
+	char name[256];
 
-	base_str_print(user, sizeof(user), "%s", service_bus_property(service->unit, "User"));
-	if (user[strspn(user, "0123456789")] && !getpwnam(user) &&
+	base_str_print(name, sizeof(name), "%s", service_bus_property(service->unit, key));
+	if (name[strspn(name, "0123456789")] && (is_user ? !getpwnam(name) : !getgrnam(name)) &&
 	    !strcmp(service_bus_property(service->unit, "DynamicUser"), "no"))
-		base_str_print(service->why, sizeof(service->why), "%s has User=%s, but this node "
-			       "has no such user; add it", service->unit, user);
+		base_str_print(service->why, sizeof(service->why), "%s has %s=%s, but this node "
+			       "has no such %s; add it", service->unit, key, name,
+			       is_user ? "user" : "group");
+}
+
+static bool has_own_root(const char *unit)
+{
+	return *service_bus_property(unit, "RootDirectory") ||
+	       *service_bus_property(unit, "RootImage");
 }
 
 bool service_unit_lacks(struct service *service)
 {
 	service->why[0] = 0;
-	user_check(service);
+	account_check(service, false);
+	account_check(service, true);
 	service_bus_commands(service->unit, "ExecStart", program_check, service);
-	return service->why[0] && !*service_bus_property(service->unit, "RootDirectory") &&
-	       !*service_bus_property(service->unit, "RootImage");
+	return service->why[0] && !has_own_root(service->unit);
 }
 
 static void relations_validate(const char *unit, bool strict)
@@ -68,24 +68,43 @@ static void relations_validate(const char *unit, bool strict)
 	}
 }
 
+/* systemd keeps a loaded unit as it is, until the reload that a start may need. */
+static void file_validate(const char *unit, bool strict)
+{
+	char path[BASE_PATH_MAX], real[PATH_MAX];
+	struct unit_state state;
+
+	if (service_bus_state(unit, &state) < 0)
+		return;
+	base_str_print(path, sizeof(path), ADMIN_DIR "/%s", state.id);
+	if (realpath(path, real) && !strcmp(real, "/dev/null"))
+		service_finding(strict, "%s is masked; run systemctl unmask %s", unit, state.id);
+	else if (state.needs_reload && *state.fragment && access(state.fragment, F_OK))
+		service_finding(strict, "%s has lost its file %s; restore that, or run systemctl "
+				"daemon-reload if it has another", unit, state.fragment);
+}
+
 void service_unit_needs_validate(struct service *service, bool strict)
 {
 	relations_validate(service->unit, strict);
+	file_validate(service->unit, strict);
 	if (service_unit_lacks(service))
 		service_finding(strict, "%s", service->why);
+	else if (!has_own_root(service->unit))
+		service_libraries_validate(service->unit, strict);
 }
 
 /* ---- the files that the findings rest on ---- */
 
-static void source_print(const char *path)
+void service_source_print(const char *path)
 {
 	printf("source %s\n", path);
 }
 
 static void program_print(const struct unit_command *command, void *arg)
 {
-	if (is_of_system(command->path))
-		source_print(command->path);
+	if (service_program_is_of_system(command->path))
+		service_source_print(command->path);
 }
 
 static bool is_local(const char *user)
@@ -104,24 +123,32 @@ static bool is_local(const char *user)
 void service_unit_sources_print(const char *unit, bool head)
 {
 	json_auto_t *drop_ins = json_object();
-	char guard[BASE_PATH_MAX];
+	char guard[BASE_PATH_MAX], own[BASE_PATH_MAX];
 	struct unit_state state;
 	const char *user;
 
 	/* Each reload writes the guard anew. */
 	base_str_print(guard, sizeof(guard), UNIT_GUARD_DIR "/%s.d/" UNIT_DROP_IN, unit);
 	if (head)
-		source_print(guard);
+		service_source_print(guard);
 	service_bus_state(unit, &state);
 	/* Nothing tells where the link of an alias is. */
-	source_print(!strcmp(state.id, unit) || unit_is(unit, "@.service") ? state.fragment : "");
+	service_source_print(!strcmp(state.id, unit) || unit_is(unit, "@.service") ?
+			     state.fragment : "");
+	/* A mask or a drop-in that is new changes one of these directories. */
+	service_source_print(ADMIN_DIR);
+	base_str_print(own, sizeof(own), ADMIN_DIR "/%s.d", unit);
+	if (!access(own, F_OK))
+		service_source_print(own);
 	service_bus_list(unit, "DropInPaths", drop_ins);
 	each_unit(drop_ins, path)
 		if (strcmp(basename(path), UNIT_DROP_IN))
-			source_print(path);
+			service_source_print(path);
 	service_bus_commands(unit, "ExecStart", program_print, NULL);
 	user = service_bus_property(unit, "User");
 	if (*user)
-		source_print(is_local(user) ? "/etc/passwd" : "");
+		service_source_print(is_local(user) ? "/etc/passwd" : "");
+	if (*service_bus_property(unit, "Group"))
+		service_source_print("/etc/group");
 	fflush(stdout);
 }

@@ -76,6 +76,8 @@ void service_unit_needs_validate(struct service *service, bool strict);
  * no file stands for, such as a user from LDAP. @head: a package names the unit
  */
 void service_unit_sources_print(const char *unit, bool head);
+/* Prints one such file. */
+void service_source_print(const char *path);
 
 /* cmservice_drop_in.c */
 /* An empty file beside the drop-in. */
