@@ -47,8 +47,8 @@ VERBS = (
     _change("edit PKG", "VISUAL='sh reprioritize' tocsin edit -f $package"),
     _change("cmapplyconf -P", ADD, before=f"{SAVE} && sh reprioritize package.conf"),
     _change("cmdeleteconf -p", DELETE, before=f"{SAVE} && {STOP}", after=f"{ADD} && {START}"),
-    _change("drill PKG", "tocsin drill -f --settle 1 --accept /mnt/shared $package", once=True,
-            after=f"cmviewcl -p $package | grep $here || {BACK}"),
+    _change("drill PKG", "tocsin drill -f --settle 1 --accept /mnt --accept /var $package",
+            once=True, after=f"cmviewcl -p $package | grep $here || {BACK}"),
     _change("standby NODE", "tocsin standby $here", after=RETURN, once=True),
     _change("stop -f NODE", "tocsin stop -f $here", after=RETURN, once=True),
 )

@@ -8,8 +8,9 @@ import scale_tocsin
 import scale_units
 
 WIDE = 16
-# The package runs on "here", and may move "there".
-Scene = collections.namedtuple("Scene", "package here there")
+# The package runs on "here", and may move "there" once the command "ready" succeeds.
+Scene = collections.namedtuple("Scene", "package here there ready", defaults=["true"])
+CAUGHT_UP = "cmviewcl -v -p db | grep -cE 'replica +1000$' | grep -x 2"
 RUNS = "until node1# cmviewcl -p {0} | grep 'up *running .*node1'"
 
 
@@ -29,13 +30,13 @@ def units(count, machines, logs):
 
 
 @contextlib.contextmanager
-def _played(machines, logs, package, steps):
+def _played(machines, logs, package, steps, ready="true"):
     with open(logs / "transcript", "w", buffering=1, encoding="utf-8") as transcript:
         play = player.Player(machines, str(logs), lambda line: print(line, file=transcript))
         try:
             for step in (*steps, RUNS.format(package), "must node1# cmdo systemctl stop witness"):
                 play.do(step)
-            yield Scene(package, "node1", "node2")
+            yield Scene(package, "node1", "node2", ready)
         finally:
             machines.stop()
             play.recipe.close()
@@ -48,7 +49,7 @@ def database(machines, logs):
         "cmmakepkg -n db --replicas ocf:tocsin:postgresql db.conf && "
         "cmmakepkg -n db-primary --primary-of db --address 192.168.10.80 primary.conf && "
         "cmapplyconf -f -P db.conf -P primary.conf",
-        "until node1# cmviewcl -v -p db | grep -cE 'replica +1000$' | grep -x 2"))
+        f"until node1# {CAUGHT_UP}"), CAUGHT_UP)
 
 
 def guest(machines, logs):
@@ -62,7 +63,7 @@ def volume(machines, logs):
         "application volume 3 e2fsprogs",
         "must node1# cmmakepkg -n p1 --unit u1 --address 192.168.10.80 "
         "--volume /dev/vg_a/data "
-        "--directory /srv/data --fs-type ext4 | cmapplyconf -f -P -"))
+        "--directory /srv/f1 --fs-type ext4 | cmapplyconf -f -P -"))
 
 
 def wide(machines, logs):
