@@ -132,6 +132,11 @@ int service_bus_list(const char *unit, const char *name, json_t *set)
 	return 0;
 }
 
+json_t *service_bus_value(const char *unit, const char *name)
+{
+	return json_incref(json_object_get(unit_of(unit), name));
+}
+
 u64 service_bus_number(const char *unit, const char *name)
 {
 	return (u64)base_json_int(unit_of(unit), name);
