@@ -61,6 +61,8 @@ void tocsin_disks_close(void);
 void tocsin_disks_drain(struct tocsin_obstacle *found);
 /* Unless @all is set, disks whose transport is down stay shut. Return: all are open. */
 bool tocsin_disks_open(bool all);
+/* Has a shut disk a request that changes it, waiting or under way? It may run beside any call. */
+bool tocsin_disks_hold_writes(void);
 
 /**
  * struct tocsin_ring - what one transmit queue had when the gate closed; all zero at that time

@@ -15,6 +15,7 @@
 #include "compat_gate.h"
 #include "gate_request.h"
 #include "gate_reset.h"
+#include "log.h"
 
 /* So long cmlvmd's word holds that a disk is reserved. cmlvmd repeats it every 10 s. */
 #define RESERVED_NS	(60 * NSEC_PER_SEC)
@@ -404,6 +405,31 @@ void tocsin_disks_drain(struct tocsin_obstacle *found)
 			tocsin_obstacle_note(found, CORE_OBSTACLE_REQUESTS, dev_name(unit->dev));
 	}
 	mutex_unlock(&units_lock);
+}
+
+/* What waits to enter a barred queue is no request yet, so it may be a write. */
+static bool unit_holds_writes(const struct unit *unit)
+{
+	return unit->shut && (wq_has_sleeper(&unit->queue->mq_freeze_wq) ||
+			      tocsin_requests_all_effect(unit->queue, unit->scsi));
+}
+
+bool tocsin_disks_hold_writes(void)
+{
+	struct unit *unit;
+	bool found = false;
+
+	mutex_lock(&units_lock);
+	list_for_each_entry(unit, &units, list) {
+		found = unit_holds_writes(unit);
+		if (found) {
+			tocsin_printk(KERN_CRIT "tocsin: a write waits at the gate of %s\n",
+				      dev_name(unit->dev));
+			break;
+		}
+	}
+	mutex_unlock(&units_lock);
+	return found;
 }
 
 /* After its recovery timeout, iSCSI fails every request until it has logged in again. */

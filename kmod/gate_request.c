@@ -12,6 +12,7 @@
 struct search {
 	const struct request_queue *queue;
 	const struct scsi_device *scsi;
+	const struct blk_mq_tags *tags;
 	enum tocsin_effect worst;
 };
 
@@ -67,6 +68,37 @@ enum tocsin_effect tocsin_requests_effect(struct request_queue *queue,
 	if (!percpu_ref_tryget(&queue->q_usage_counter))
 		return TOCSIN_EFFECT_NONE;
 	blk_mq_tagset_busy_iter(queue->tag_set, request_seen, &search);
+	percpu_ref_put(&queue->q_usage_counter);
+	return search.worst;
+}
+
+static bool tag_seen(struct sbitmap *map, unsigned int bit, void *data)
+{
+	struct search *search = data;
+	struct request *request = search->tags->static_rqs[search->tags->nr_reserved_tags + bit];
+
+	if (request && request->q == search->queue)
+		search->worst = max(search->worst, effect_of(request, search->scsi));
+	return true;
+}
+
+/* The kernel's iterator skips requests that have not started. Each has a tag from its birth. */
+enum tocsin_effect tocsin_requests_all_effect(struct request_queue *queue,
+					      const struct scsi_device *scsi)
+{
+	struct search search = { .queue = queue, .scsi = scsi };
+	struct blk_mq_hw_ctx *context;
+	struct blk_mq_tags *tags;
+	unsigned long i;
+
+	if (!percpu_ref_tryget(&queue->q_usage_counter))
+		return TOCSIN_EFFECT_NONE;
+	queue_for_each_hw_ctx(queue, context, i) {
+		tags = context->sched_tags ?: context->tags;
+		search.tags = tags;
+		if (tags)
+			sbitmap_for_each_set(&tags->bitmap_tags.sb, tag_seen, &search);
+	}
 	percpu_ref_put(&queue->q_usage_counter);
 	return search.worst;
 }

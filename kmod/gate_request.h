@@ -17,5 +17,8 @@ enum tocsin_effect {
 /* @queue: quiesced; @scsi: its device, or NULL. Return: the worst effect of any request. */
 enum tocsin_effect tocsin_requests_effect(struct request_queue *queue,
 					  const struct scsi_device *scsi);
+/* The same, with the requests that wait in @queue. */
+enum tocsin_effect tocsin_requests_all_effect(struct request_queue *queue,
+					      const struct scsi_device *scsi);
 
 #endif

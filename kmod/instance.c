@@ -322,7 +322,7 @@ int tocsin_disarm(struct tocsin *t, bool force)
 	return 0;
 }
 
-int tocsin_resign(struct tocsin *t)
+int tocsin_resign(struct tocsin *t, bool purged)
 {
 	unsigned long flags;
 	u64 now_ns;
@@ -330,7 +330,7 @@ int tocsin_resign(struct tocsin *t)
 
 	lockdep_assert_held(&t->mutex);
 	now_ns = tocsin_lock(t, &flags);
-	err = core_resign(t->core, now_ns);
+	err = purged ? core_purge_end(t->core, now_ns) : core_resign(t->core, now_ns);
 	tocsin_recorder_state(t);
 	tocsin_unlock(t, flags);
 	if (!err)

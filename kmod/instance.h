@@ -152,7 +152,7 @@ int tocsin_attach(struct tocsin *t, const struct core_config *config, u32 owner)
 void tocsin_dissolve(struct tocsin *t);
 int tocsin_arm(struct tocsin *t);
 int tocsin_disarm(struct tocsin *t, bool force);
-int tocsin_resign(struct tocsin *t);
+int tocsin_resign(struct tocsin *t, bool purged);
 
 /* The owner's socket is gone. Takes t->mutex. */
 void tocsin_owner_gone(struct tocsin *t, u32 owner);

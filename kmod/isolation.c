@@ -82,6 +82,11 @@ void tocsin_isolation_foresee(struct tocsin_obstacle *found)
 		tocsin_rdma_survey(found);
 }
 
+bool tocsin_isolation_holds_writes(void)
+{
+	return COMPAT_GATES && tocsin_disks_hold_writes();
+}
+
 static void gates_close(struct tocsin *t, struct tocsin_obstacle *found)
 {
 	static const struct tocsin_obstacle waiting = { .kind = CORE_OBSTACLE_CPUS };

@@ -20,6 +20,9 @@ void tocsin_isolation_uninit(void);
 /* Before the gates are installed: what their thread would find. It may sleep. */
 void tocsin_isolation_foresee(struct tocsin_obstacle *found);
 
+/* Would a write reach a disk if the shut gates opened? It may sleep. */
+bool tocsin_isolation_holds_writes(void);
+
 /* The core has work for the thread. Context: any but NMI. */
 void tocsin_isolation_wake(void);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0
-/* The operations gates-set, isolation-set and resign. */
+/* The operations gates-set, isolation-set, resign and purge-end. */
 #include "netlink.h"
 
 #include <linux/sched.h>
@@ -109,7 +109,15 @@ int tocsin_nl_isolation_set_doit(struct sk_buff *request, struct genl_info *info
 	return tocsin_refuse(info, err);
 }
 
-int tocsin_nl_resign_doit(struct sk_buff *request, struct genl_info *info)
+/* Only behind shut gates does a look at the disks prove anything. */
+static int purge_end(struct tocsin *t)
+{
+	if (READ_ONCE(t->core->isolation.state) != CORE_ISOLATION_PURGING)
+		return -EBUSY;
+	return tocsin_isolation_holds_writes() ? -EIO : tocsin_resign(t, true);
+}
+
+static int resign(struct genl_info *info, bool purged)
 {
 	struct tocsin *t = tocsin_of(genl_info_net(info));
 	int err;
@@ -117,9 +125,19 @@ int tocsin_nl_resign_doit(struct sk_buff *request, struct genl_info *info)
 	err = tocsin_owner_enter(t, info);
 	if (err)
 		return err;
-	err = tocsin_resign(t);
+	err = purged ? purge_end(t) : tocsin_resign(t, false);
 	tocsin_record(t, RECORDER_DISARM, 0, 0, false, 0, task_tgid_nr(current),
 		      tocsin_record_result(err));
 	mutex_unlock(&t->mutex);
 	return tocsin_refuse(info, err);
+}
+
+int tocsin_nl_resign_doit(struct sk_buff *request, struct genl_info *info)
+{
+	return resign(info, false);
+}
+
+int tocsin_nl_purge_end_doit(struct sk_buff *request, struct genl_info *info)
+{
+	return resign(info, true);
 }

@@ -82,7 +82,11 @@ static const struct refusal {
 	{ TOCSIN_CMD_ISOLATION_SET, -ETIME, LATE "this node goes down" },
 	{ TOCSIN_CMD_RESIGN, -EPERM, "not armed: there is nothing to disarm" },
 	{ TOCSIN_CMD_RESIGN, -EBUSY, "this node is not idle: leave the view, or request a TOC" },
+	{ TOCSIN_CMD_RESIGN, -EINPROGRESS, "end the packages, then send purge-end" },
 	{ TOCSIN_CMD_RESIGN, -ETIME, LATE "this node goes down" },
+	{ TOCSIN_CMD_PURGE_END, -EBUSY, "not excluded behind shut gates: read the status" },
+	{ TOCSIN_CMD_PURGE_END, -EIO, "a write waits at the disk gate: request a TOC" },
+	{ TOCSIN_CMD_PURGE_END, -ETIME, LATE "this node goes down" },
 };
 
 int tocsin_refuse(struct genl_info *info, int err)

@@ -138,6 +138,9 @@ static void isolation_warn(struct tocsin *t, const struct core_event *event)
 	else if (event->path == CORE_ISOLATION_IDLE)
 		tocsin_printk(KERN_WARNING
 			      "tocsin: isolated: this node runs nothing, and waits for a quorum\n");
+	else if (event->path == CORE_ISOLATION_PURGING)
+		tocsin_printk(KERN_CRIT
+			      "tocsin: excluded: this node ends its packages behind shut gates\n");
 	else if (event->path == CORE_ISOLATION_NONE)
 		tocsin_printk(KERN_CRIT "tocsin: the isolation has ended after %llu ms\n",
 			      event->value_ns / NSEC_PER_MSEC);

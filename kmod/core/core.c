@@ -131,6 +131,14 @@ int core_leave(struct core *core)
 	return 0;
 }
 
+void core_disarmed(struct core *core)
+{
+	core->armed = false;
+	core->detached = false;
+	core->safety_ns = CORE_NEVER;
+	core_lease_update(core);
+}
+
 int core_disarm(struct core *core, bool force, u64 now_ns)
 {
 	if (!core->armed)
@@ -138,14 +146,11 @@ int core_disarm(struct core *core, bool force, u64 now_ns)
 	/* As with a late renewal. */
 	if (core_check(core, now_ns) != CORE_VERDICT_NONE)
 		return -ETIME;
-	if (core_gates_closed(core))
+	if (core_gates_closed(core) || core_purge_begun(core))
 		return -EBUSY;
 	if (core->installed.epoch && !core->frozen && !force)
 		return -EBUSY;
-	core->armed = false;
-	core->detached = false;
-	core->safety_ns = CORE_NEVER;
-	core_lease_update(core);
+	core_disarmed(core);
 	return 0;
 }
 

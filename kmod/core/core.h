@@ -42,6 +42,7 @@ enum core_verdict {
 	CORE_VERDICT_STOPPED,		/* the machine stood still, its clocks with it */
 	CORE_VERDICT_GATES,		/* the gates were not shut when the lease ended */
 	CORE_VERDICT_ISOLATION,		/* ISOLATION_TIMEOUT has passed */
+	CORE_VERDICT_PURGE,		/* it was excluded, and has not ended its packages */
 	CORE_VERDICTS
 };
 
@@ -113,7 +114,7 @@ int core_peer_remove(struct core *core, u16 id);
  * @path: index of the path, the same at both ends; it travels in the heartbeat
  * @buf: at least CORE_HB_SIZE bytes (wire.h); the key id and the last
  *	CORE_MAC_SIZE bytes are left zero for the caller's authenticator
- * Return: CORE_HB_SIZE; 0 when nothing may be sent (a lease has run out);
+ * Return: CORE_HB_SIZE; 0 when nothing may be sent (a lease has run out, or it purges);
  * -ENOENT for an unknown peer or path.
  */
 int core_transmit(struct core *core, u16 peer, u8 path, u64 now_ns, u8 *buf);

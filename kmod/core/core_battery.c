@@ -62,8 +62,7 @@ bool core_stood_still(struct core *core, u64 since_ns)
 		return true;
 	if (core->quorum_ns >= since_ns + core->config.member_timeout_ns)
 		return true;
-	if (core->isolation.state == CORE_ISOLATION_SHUT ||
-	    core->isolation.mode == CORE_MODE_IDLE) {
+	if (core_gates_shut(core) || core->isolation.mode == CORE_MODE_IDLE) {
 		core->stood_ns = since_ns;
 		core_lease_update(core);
 		return true;

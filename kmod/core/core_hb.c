@@ -77,7 +77,7 @@ int core_transmit(struct core *core, u16 id, u8 path_index, u64 now_ns, u8 *buf)
 	peer = &core->peer[id];
 	if (path_index >= peer->paths)
 		return -ENOENT;
-	if (core_check(core, now_ns) != CORE_VERDICT_NONE)
+	if (core_check(core, now_ns) != CORE_VERDICT_NONE || core_purge_begun(core))
 		return 0;
 	fill_answer(peer, path_index, now_ns, &hb);
 	hb.flags = flags_for(core, id, hb.dst_incarnation, now_ns);
@@ -98,15 +98,6 @@ static bool evicts(const struct core *core, const struct core_hb *hb)
 	       hb->dst_incarnation == core->config.incarnation &&
 	       hb->installed_epoch > core->installed.epoch &&
 	       !(hb->flags & CORE_HB_IN_VIEW);
-}
-
-/* Rule 24: an idle node is not reset. It stays idle until cmcld starts over. */
-static void evict(struct core *core)
-{
-	if (core->isolation.mode == CORE_MODE_IDLE)
-		core->isolation.excluded = true;
-	else
-		core_verdict_set(core, CORE_VERDICT_EVICTED);
 }
 
 void core_path_set(struct core *core, u16 id, u8 path, enum core_path_state state)
@@ -279,7 +270,7 @@ int core_receive(struct core *core, u16 peer_hint, u8 path, u64 now_ns, const u8
 	if (core_check(core, now_ns) != CORE_VERDICT_NONE)
 		return CORE_DROP_NONE;
 	if (evicts(core, &hb))
-		evict(core);
+		core_evict(core, now_ns);
 	peer = &core->peer[hb.src];
 	if (hb.src_incarnation != peer->incarnation) {
 		if (peer->heard)

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0 */
 /*
- * Isolation instead of a reset (membership.rst, rules 23 and 24).
+ * Isolation instead of a reset (membership.rst, rules 23, 24 and 35).
  *
  * One thread moves the gates, and only that thread calls core_isolation_advance(),
- * _confirm() and _revoke().  So the state is SHUT only while the gates are shut.
+ * _confirm() and _revoke().  So the state is SHUT or PURGING only while the gates are shut.
  */
 #ifndef TOCSIN_CORE_ISOLATION_H
 #define TOCSIN_CORE_ISOLATION_H
@@ -13,12 +13,15 @@
 #define CORE_ISOLATION_NS_MAX	(3600 * CORE_NS_PER_S)
 /* The gates begin to close when this part of the lease is left. */
 #define CORE_CLOSING_DIVISOR	5
+/* An excluded node has so long to end its packages. */
+#define CORE_PURGE_NS		(30 * CORE_NS_PER_S)
 
 /* What the node does without a quorum lease. The numbers of both enums are netlink's. */
 enum core_isolation_mode {
 	CORE_MODE_RESET,		/* its effects could bypass the gates */
 	CORE_MODE_GATES,
 	CORE_MODE_IDLE,			/* it has no package, hold or address */
+	CORE_MODE_PURGE,		/* as GATES, and if excluded it can end its packages */
 };
 
 enum core_isolation_state {
@@ -26,6 +29,7 @@ enum core_isolation_state {
 	CORE_ISOLATION_CLOSING,
 	CORE_ISOLATION_SHUT,
 	CORE_ISOLATION_IDLE,		/* it waits with open gates */
+	CORE_ISOLATION_PURGING,		/* it is excluded, and the gates are shut */
 };
 
 /**
@@ -35,7 +39,8 @@ enum core_isolation_state {
  * @state: each change is a CORE_EVENT_ISOLATION
  * @began_ns: when @state last left CORE_ISOLATION_NONE
  * @lease_ns: the end of the quorum lease at that time; the timeout counts from it
- * @excluded: a heartbeat has evicted the node while it was idle
+ * @missed_ns: the last tick at which a member had long not acknowledged this node; 0: none
+ * @excluded_ns: when the node learnt of its exclusion without being reset for it; 0: it has not
  */
 struct core_isolation {
 	u64 timeout_ns;
@@ -43,7 +48,8 @@ struct core_isolation {
 	enum core_isolation_state state;
 	u64 began_ns;
 	u64 lease_ns;
-	bool excluded;
+	u64 missed_ns;
+	u64 excluded_ns;
 };
 
 /*
@@ -71,9 +77,28 @@ u64 core_quorum_deadline_ns(const struct core *core);
 /* The verdict at that time. It only names the reason, so it may be read without the lock. */
 enum core_verdict core_quorum_verdict(const struct core *core);
 
-/* Disarm a node that is idle. Return: as core_disarm(); -EBUSY: it is not idle. */
+/* Part of each tick: notes whether a member has fallen silent. */
+void core_isolation_tick(struct core *core, u64 now_ns);
+
+/* A newer view is without this node. It is reset, unless it is idle or can purge. */
+void core_evict(struct core *core, u64 now_ns);
+
+/*
+ * End this incarnation without a reset: an idle node disarms, and one that can purge begins to.
+ * Return: as core_disarm(); -EINPROGRESS: it purges; -EBUSY: it needs a reset.
+ */
 int core_resign(struct core *core, u64 now_ns);
 
+/* Has this incarnation begun to purge? It sends no heartbeat from then on. */
+bool core_purge_begun(const struct core *core);
+
+/*
+ * Nothing of the packages is left: disarm, so that the gates open.
+ * Return: as core_disarm(); -EBUSY: the state is not CORE_ISOLATION_PURGING.
+ */
+int core_purge_end(struct core *core, u64 now_ns);
+
+bool core_gates_shut(const struct core *core);
 /* Are the gates shut, or being closed? */
 bool core_gates_closed(const struct core *core);
 

@@ -135,6 +135,9 @@ struct core {
 	struct core_event event[CORE_EVENTS_MAX];
 };
 
+/* core.c */
+void core_disarmed(struct core *core);
+
 /* core_events.c */
 void core_event_push(struct core *core, const struct core_event *event);
 void core_event_peer(struct core *core, enum core_event_type type, u16 id,

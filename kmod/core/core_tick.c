@@ -91,6 +91,7 @@ void core_tick(struct core *core, u64 now_ns)
 	core->on_time_ns = core_on_time_ns(core, now_ns);
 	core->tick_ns = now_ns;
 	core_awake_update(core, now_ns);
+	core_isolation_tick(core, now_ns);
 	for (i = 0; i < core->peer_count; i++)
 		peer_tick(core, core->peer_id[i], now_ns);
 	lease_warn(core, CORE_LEASE_QUORUM, core->quorum_ns,

@@ -14,6 +14,7 @@ static const char *const verdict_names[] = {
 	[CORE_VERDICT_STOPPED] = "stopped together with its clocks",
 	[CORE_VERDICT_GATES] = "quorum lease ran out before the gates were shut",
 	[CORE_VERDICT_ISOLATION] = "isolation timeout ran out",
+	[CORE_VERDICT_PURGE] = "excluded, and its packages did not end in time",
 };
 
 static const char *const event_names[] = {
@@ -81,12 +82,14 @@ static const char *const isolation_names[] = {
 	[CORE_ISOLATION_CLOSING] = "closing",
 	[CORE_ISOLATION_SHUT] = "shut",
 	[CORE_ISOLATION_IDLE] = "idle",
+	[CORE_ISOLATION_PURGING] = "purging",
 };
 
 static const char *const mode_names[] = {
 	[CORE_MODE_RESET] = "reset",
 	[CORE_MODE_GATES] = "gates",
 	[CORE_MODE_IDLE] = "idle",
+	[CORE_MODE_PURGE] = "purge",
 };
 
 static const char *const obstacle_reasons[] = {

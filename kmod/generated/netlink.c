@@ -88,7 +88,7 @@ const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_GATE_SERVER_PORT + 1] = 
 	[TOCSIN_A_OFFSET] = { .type = NLA_U32, },
 	[TOCSIN_A_NOTES] = { .type = NLA_U16, },
 	[TOCSIN_A_ISOLATION_TIMEOUT_NS] = { .type = NLA_U64, },
-	[TOCSIN_A_ISOLATION_MODE] = NLA_POLICY_MAX(NLA_U8, 2),
+	[TOCSIN_A_ISOLATION_MODE] = NLA_POLICY_MAX(NLA_U8, 3),
 	[TOCSIN_A_GATE_ADDRESS] = { .type = NLA_BINARY, },
 	[TOCSIN_A_GATE_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 	[TOCSIN_A_GATE_DISK] = { .type = NLA_STRING, .len = 31, },
@@ -96,7 +96,7 @@ const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_GATE_SERVER_PORT + 1] = 
 };
 
 /* Ops table for tocsin */
-const struct genl_small_ops tocsin_nl_ops[22] = {
+const struct genl_small_ops tocsin_nl_ops[23] = {
 	{
 		.cmd	= TOCSIN_CMD_ATTACH,
 		.doit	= tocsin_nl_attach_doit,
@@ -203,6 +203,11 @@ const struct genl_small_ops tocsin_nl_ops[22] = {
 	{
 		.cmd	= TOCSIN_CMD_RESIGN,
 		.doit	= tocsin_nl_resign_doit,
+		.flags	= GENL_ADMIN_PERM,
+	},
+	{
+		.cmd	= TOCSIN_CMD_PURGE_END,
+		.doit	= tocsin_nl_purge_end_doit,
 		.flags	= GENL_ADMIN_PERM,
 	},
 };

@@ -21,7 +21,7 @@ extern const struct nla_policy tocsin_view_nl_policy[TOCSIN_A_VIEW_MEMBER + 1];
 extern const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_GATE_SERVER_PORT + 1];
 
 /* Ops table for tocsin */
-extern const struct genl_small_ops tocsin_nl_ops[22];
+extern const struct genl_small_ops tocsin_nl_ops[23];
 
 int tocsin_nl_attach_doit(struct sk_buff *skb, struct genl_info *info);
 int tocsin_nl_key_set_doit(struct sk_buff *skb, struct genl_info *info);
@@ -46,6 +46,7 @@ int tocsin_nl_notes_set_doit(struct sk_buff *skb, struct genl_info *info);
 int tocsin_nl_gates_set_doit(struct sk_buff *skb, struct genl_info *info);
 int tocsin_nl_isolation_set_doit(struct sk_buff *skb, struct genl_info *info);
 int tocsin_nl_resign_doit(struct sk_buff *skb, struct genl_info *info);
+int tocsin_nl_purge_end_doit(struct sk_buff *skb, struct genl_info *info);
 
 enum {
 	TOCSIN_NLGRP_EVENTS,

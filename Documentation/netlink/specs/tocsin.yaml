@@ -406,7 +406,7 @@ attribute-sets:
           Why the node goes down: 0 it does not, 1 the quorum lease ran out, 2 the
           safety lease ran out, 3 the cluster manager went away, 4 evicted by a newer
           view, 5 requested, 6 stopped together with its clocks, 7 the gates were not shut in
-          time, 8 the isolation timeout ran out.
+          time, 8 the isolation timeout ran out, 9 an excluded node did not end its packages.
       -
         name: action
         type: u8
@@ -492,7 +492,9 @@ attribute-sets:
       -
         name: isolation-state
         type: u8
-        doc: 0 not isolated, 1 the gates close, 2 they are shut, 3 an idle node waits.
+        doc: |
+          0 not isolated, 1 the gates close, 2 they are shut, 3 an idle node waits, 4 the node is
+          excluded, and may end its packages behind shut gates.
       -
         name: isolation-began-ns
         type: u64
@@ -751,8 +753,10 @@ attribute-sets:
       -
         name: isolation-mode
         type: u8
-        checks: { max: 2 }
-        doc: Without a quorum lease the node 0 is reset, 1 shuts its gates, 2 only waits (idle).
+        checks: { max: 3 }
+        doc: |
+          Without a quorum lease the node 0 is reset, 1 shuts its gates, 2 only waits (idle),
+          3 shuts its gates, and ends its packages if it is excluded (purge).
       -
         name: gate-address
         type: binary
@@ -1040,8 +1044,8 @@ operations:
     -
       name: isolation-set
       doc: |
-        Set what follows a lost quorum lease (membership.rst, rules 23 and 24); after gates-set.
-        -EAGAIN while the node is isolated; -ESTALE when it was excluded while idle.
+        Set what follows a lost quorum lease (membership.rst, Isolation); after gates-set.
+        -EAGAIN while the node is isolated; -ESTALE when it was excluded.
       attribute-set: attrs
       flags: [ admin-perm ]
       do:
@@ -1052,7 +1056,17 @@ operations:
     -
       name: resign
       doc: |
-        Disarm a member that is idle; -EBUSY for any other.
+        Disarm a member that is idle. -EINPROGRESS for one that can end its packages: its gates
+        shut, and it falls silent. -EBUSY for any other.
+      attribute-set: attrs
+      flags: [ admin-perm ]
+      do:
+        request: { attributes: [ ] }
+    -
+      name: purge-end
+      doc: |
+        Nothing of the packages is left: disarm, and open the gates (membership.rst, rule 35).
+        -EBUSY unless the isolation-state is 4; -EIO if a write waits at the disk gate.
       attribute-set: attrs
       flags: [ admin-perm ]
       do:

@@ -104,6 +104,14 @@ int nl_resign(struct nl *nl)
 	return FAKE_CALL(nl, core_resign(nl->core, base_clock_ns()));
 }
 
+/* The stand-in for the module also builds this file in the trees of earlier releases. */
+#ifdef CORE_PURGE_NS
+int nl_purge_end(struct nl *nl)
+{
+	return FAKE_CALL(nl, core_purge_end(nl->core, base_clock_ns()));
+}
+#endif
+
 int nl_status_get(struct nl *nl, struct nl_status *status)
 {
 	memset(status, 0, sizeof(*status));

@@ -129,6 +129,7 @@ int nl_gates_set(struct nl *nl, const struct core_gate_rules *rules, const char 
 int nl_isolation_set(struct nl *nl, u64 timeout_ns, enum core_isolation_mode mode);
 /* As core_resign(). */
 int nl_resign(struct nl *nl);
+int nl_purge_end(struct nl *nl);
 
 /* @warnings: bits of enum tocsin_warning; may be NULL. -EALREADY: armed;
  * -EBUSY: this incarnation has been disarmed as a member. */

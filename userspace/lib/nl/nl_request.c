@@ -242,6 +242,12 @@ int nl_resign(struct nl *nl)
 	return nl_request_run(nl, NULL, NULL);
 }
 
+int nl_purge_end(struct nl *nl)
+{
+	nl_request_begin(nl, TOCSIN_CMD_PURGE_END);
+	return nl_request_run(nl, NULL, NULL);
+}
+
 int nl_acknowledge(struct nl *nl, u16 id, u64 incarnation)
 {
 	nl_request_begin(nl, TOCSIN_CMD_ACKNOWLEDGE);

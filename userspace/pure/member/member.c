@@ -200,6 +200,9 @@ static void kernel_event(struct member *m, const struct member_event *event)
 	case MEMBER_EVENT_ISOLATION:
 		m->isolation.lease_ns = event->lease_ns;
 		break;
+	case MEMBER_EVENT_EXCLUDED:
+		member_isolation_excluded(m);
+		break;
 	default:
 		break;
 	}

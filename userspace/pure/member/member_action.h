@@ -43,6 +43,8 @@ enum member_action_type {
 	MEMBER_ACTION_KERNEL_RESIGN,	/* core_resign(); answer KERNEL_DISARMED */
 	MEMBER_ACTION_POWER_OFF,	/* .power: ask that node's devices; answer
 					 * MEMBER_EVENT_POWER, after any time */
+	MEMBER_ACTION_PURGE,		/* .reason: the library has ended; end the packages
+					 * behind shut gates, then core_purge_end() */
 };
 
 /* Why it acts; text by member_reason_name(). a, b: see member_reason.c */

@@ -37,6 +37,7 @@ enum member_event_type {
 	MEMBER_EVENT_ARBITER_CHECK,	/* query the arbiter now */
 	MEMBER_EVENT_DEVICE,		/* .device: at the start, and after each change */
 	MEMBER_EVENT_POWER,		/* .power: of POWER_OFF, or an administrator's word */
+	MEMBER_EVENT_EXCLUDED,		/* the kernel's state is CORE_ISOLATION_PURGING */
 	MEMBER_EVENT_TYPES = 32
 };
 

@@ -93,13 +93,32 @@ void member_give_up(struct member *m, enum member_reason reason, u16 node, u64 e
 void member_resigned(struct member *m, int result)
 {
 	if (result) {
-		member_act(m, MEMBER_ACTION_TOC)->reason = m->isolation.reason;
+		enum member_action_type end = result == -EINPROGRESS ? MEMBER_ACTION_PURGE :
+								       MEMBER_ACTION_TOC;
+
+		member_act(m, end)->reason = m->isolation.reason;
 		m->dead = true;
 		return;
 	}
 	m->armed = false;
 	m->disarmed = true;
 	member_leave_done(m);
+}
+
+void member_isolation_excluded(struct member *m)
+{
+	u64 epoch = m->installed.epoch;
+	u16 from = 0;
+
+	for (u16 i = 0; i < m->installed.count; i++) {
+		const struct member_peer *peer = member_peer_find(m, m->installed.member[i].id);
+
+		if (peer && peer->installed_epoch > epoch) {
+			epoch = peer->installed_epoch;
+			from = peer->id;
+		}
+	}
+	member_give_up(m, MEMBER_REASON_EVICTED, from, from ? epoch : epoch + 1);
 }
 
 /* Rule 26: while this member is heard, nobody takes its packages over or forms a cluster. */

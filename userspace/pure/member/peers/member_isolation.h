@@ -34,13 +34,15 @@ struct member_isolation {
 };
 
 void member_isolation_arbiter(struct member *m, const struct member_arbiter_answer *answer);
+/* The kernel has found the node evicted, and lets it end its packages (rule 35). */
+void member_isolation_excluded(struct member *m);
 void member_isolation_installed(struct member *m);
 /* Must the running ballot put off the choice of its value? */
 bool member_isolation_delays(struct member *m);
 void member_isolation_tick(struct member *m);
 u64 member_isolation_deadline(const struct member *m);
 
-/* End this incarnation: an idle node starts over, and any other is reset. */
+/* End this incarnation: an idle node starts over, and any other purges or is reset. */
 void member_give_up(struct member *m, enum member_reason reason, u16 node, u64 epoch);
 void member_resigned(struct member *m, int result);
 
