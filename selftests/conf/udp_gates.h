@@ -17,6 +17,8 @@
 
 #define GATE_LINKS	8
 
+static _Atomic bool gate_is_closed;
+
 struct gate_program {
 	u16 count;
 	struct sock_filter op[200];
@@ -118,7 +120,7 @@ static bool gates_request(u16 type, const struct core_gate_rules *rules)
 /* A thread, because the RTNL may keep it waiting. Outside of a container no gate ever shuts. */
 static void *gates_run(void *arg)
 {
-	bool in_container = !access(LAB_TOC, F_OK), closed = false, wanted;
+	bool in_container = !access(LAB_TOC, F_OK), wanted, done;
 	struct nl *nl = arg;
 
 	if (in_container)
@@ -127,10 +129,11 @@ static void *gates_run(void *arg)
 		shared_lock();
 		wanted = core_isolation_advance(nl->core, base_clock_ns());
 		shared_unlock();
-		if (wanted == closed || !in_container)
+		if (wanted == gate_is_closed || !in_container)
 			continue;
-		closed = wanted;
-		if (!gates_request(closed ? RTM_NEWTFILTER : RTM_DELTFILTER, &nl->rules) || !closed)
+		done = gates_request(wanted ? RTM_NEWTFILTER : RTM_DELTFILTER, &nl->rules);
+		gate_is_closed = wanted;
+		if (!done || !wanted)
 			continue;
 		shared_lock();
 		core_isolation_confirm(nl->core, base_clock_ns());

@@ -66,6 +66,7 @@ __typeof__(fake_toc_request) nl_toc_request;
 #include "udp_gates.h"
 #else
 #define gates_start(nl)	((void)(nl))
+#define gate_is_closed	false
 #endif
 
 static struct {
@@ -190,7 +191,7 @@ static void beat(struct nl *nl, pid_t cmcld, bool detached)
 		send_all(nl, now, true);
 	if (verdict != CORE_VERDICT_NONE)
 		toc(verdict, cmcld);
-	if (detached && !nl->core->armed)
+	if (detached && !nl->core->armed && !gate_is_closed)
 		_exit(0);
 	if (module->signs >= 0 && now - sent_ns >= nl->core->config.interval_ns) {
 		sent_ns = now;

@@ -322,7 +322,8 @@ static void its_unit_tries_until_the_network_is_there(void **state)
 	char *text = unit_read();
 
 	assert_non_null(strstr(text, "\nRestart=on-failure\n"));
-	assert_true(starts_fit(text, 0));
+	assert_non_null(strstr(text, " = success ] || sleep 2'\n"));
+	assert_true(starts_fit(text, 2));
 	free(text);
 }
 

@@ -36,7 +36,8 @@ struct assistd_package;
  * struct assistd - the daemon
  * @cgroup: directory below which each package gets its own
  * @hello: cmcld has said who it is; @ready_due: READY waits for clearing away
- * @refused: the release of this cmcld is too old
+ * @refused: this cmcld is of too old a release, or is excluded
+ * @purges: see cmsrvassistd_purge.h
  * @lvm_socket, @tape_socket: of cmlvmd and cmtaped
  * @storage_timeout_us: of each process for storage; 0: as usual
  * @purge_patience_us: so long READY waits for storage of another incarnation; 0: 10 s
@@ -58,6 +59,7 @@ struct assistd {
 	bool hello;
 	bool ready_due;
 	bool refused;
+	bool purges;
 	int address_fd;
 	int claim_fd[2];
 	sd_event_source *address_timer;

@@ -23,6 +23,7 @@
 
 #include <base/base.h>
 #include <base/base_log.h>
+#include <base/base_pause.h>
 #include <base/base_utf8.h>
 #include <base/version.h>
 #include <bytes/previous_release.h>
@@ -85,6 +86,13 @@ static void client_drop(struct assistd *assistd)
 	unprepare(assistd, NULL);
 	assistd_migrate_cut(NULL);
 	assistd_guard_restore(assistd, NULL);
+}
+
+void assistd_socket_disown(struct assistd *assistd)
+{
+	assistd->hello = assistd->ready_due = false;
+	assistd->refused = true;
+	unprepare(assistd, NULL);
 }
 
 void assistd_send(struct assistd *assistd, struct assist_message *message)
@@ -237,7 +245,7 @@ static void hello(struct assistd *assistd, const struct assist_message *message)
 static void dispatch(struct assistd *assistd, const struct assist_message *message,
 		     size_t length)
 {
-	if (assistd->refused)
+	if (assistd->refused || base_purge_state())
 		return;
 	/* The connection stays, or that cmcld would come back ten times a second. */
 	if (message->head.type == ASSIST_HELLO && PREVIOUS_TAKES_HELLO & ~message->head.takes) {

@@ -5,6 +5,8 @@
 #include "cmsrvassistd.h"
 
 int assistd_socket_open(struct assistd *assistd);
+/* From now on this cmcld is neither told nor obeyed. */
+void assistd_socket_disown(struct assistd *assistd);
 void assistd_socket_close(struct assistd *assistd);
 /* Send to cmcld; without one, or when it does not keep up, the message is lost:
  * after it connects again it is told what there is. */

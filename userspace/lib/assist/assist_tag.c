@@ -34,7 +34,7 @@ static const char *tag_value(const char *entry)
 
 static bool has_tag(u64 pid, const char *package, const char *service)
 {
-	char path[64], tag[ASSIST_TAG_MAX], *text;
+	char path[64], tag[ASSIST_TAG_MAX] = ASSIST_TAG_PREFIX, *text;
 	bool found = false;
 	ssize_t length;
 
@@ -42,7 +42,8 @@ static bool has_tag(u64 pid, const char *package, const char *service)
 	length = base_file_read(path, ENVIRONMENT_MAX, &text);
 	if (length < 0)
 		return false;
-	assist_tag_print(tag, package, service);
+	if (package)
+		assist_tag_print(tag, package, service);
 	for (const char *at = text; at < text + length; at += strlen(at) + 1)
 		found |= !strncmp(tag_value(at), tag, strlen(tag) + !!service);
 	free(text);

@@ -27,6 +27,7 @@ const char *assist_cgroup_root(void);
 
 /**
  * assist_tag_process - find another process that has the tag in its environment
+ * @package: NULL for any
  * @text: set to "process 815 (name)"
  * Context: reads the memory of every process, so it is slow and may hang.
  */

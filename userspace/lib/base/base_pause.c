@@ -14,10 +14,13 @@
  * struct pause - the file
  * @word: STOPPED and the time at which the clock stands; or else how far it is behind
  * @recovered_ns: on this clock
+ * @purge: an enum base_purge; @why: written before it
  */
 struct pause {
 	_Atomic u64 word;
 	_Atomic u64 recovered_ns;
+	_Atomic u64 purge;
+	char why[BASE_PURGE_WHY_MAX];
 };
 
 static struct pause *shared;
@@ -106,4 +109,22 @@ void base_pause_set(bool paused)
 		shared->recovered_ns = now_ns + length_ns;
 	shared->word = paused ? STOPPED | now_ns : machine_ns - now_ns;
 	utimensat(AT_FDCWD, shared_path, NULL, 0);
+}
+
+void base_purge_set(enum base_purge state, const char *why)
+{
+	if (!shared)
+		return;
+	base_str_print(shared->why, sizeof(shared->why), "%s", why);
+	shared->purge = state;
+}
+
+enum base_purge base_purge_state(void)
+{
+	return shared ? shared->purge : BASE_PURGE_NONE;
+}
+
+const char *base_purge_why(void)
+{
+	return shared ? shared->why : "";
 }

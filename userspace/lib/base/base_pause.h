@@ -30,6 +30,18 @@ u64 base_pause_clock_ns(void);
 /* When to look again at a deadline of this clock, on the machine's clock. UINT64_MAX: never. */
 u64 base_pause_wake_ns(u64 due_ns);
 
+/*
+ * A pause may end in a purge instead of a thaw (membership.rst, rule 35). cmcld asks for that
+ * before it starts the clock, cmsrvassistd answers, and the next cmcld sets BASE_PURGE_NONE.
+ */
+enum base_purge { BASE_PURGE_NONE, BASE_PURGE_ASKED, BASE_PURGE_DONE, BASE_PURGE_FAILED };
+#define BASE_PURGE_WHY_MAX	200
+
+/* It does not block. @why: of BASE_PURGE_FAILED, else "". */
+void base_purge_set(enum base_purge state, const char *why);
+enum base_purge base_purge_state(void);
+const char *base_purge_why(void);
+
 /* base_clock.c: the clock that never stops, for time stamps; and what replaces it otherwise. */
 u64 base_clock_machine_ns(void);
 void base_clock_replace(u64 (*clock_ns)(void));

@@ -36,6 +36,7 @@ struct gates_plan {
  * struct gates_survey - two equal results have equal bytes
  * @stamp: changes when another device has got the name of a @disk
  * @obstacle: why the node must be reset instead; or empty
+ * @foreign: a writable mount whose data the gates would hold back; or empty
  * @unsafe: it concerns disks or devices; otherwise it only keeps the quorum from returning
  */
 struct gates_survey {
@@ -44,6 +45,7 @@ struct gates_survey {
 	char disk[CORE_GATE_DISKS_MAX][CORE_GATE_NAME_SIZE];
 	u64 stamp;
 	bool unsafe;
+	char foreign[GATES_WHY_MAX / 2];
 	char obstacle[GATES_WHY_MAX];
 };
 

@@ -21,6 +21,7 @@
 /**
  * struct walk - from a path down to its disks
  * @shared: it is a package's
+ * @judges: it is a mount, which is only compared with the exempt disks
  * @lock_lun: it is the lock LUN, which has @sectors
  * @listed: the administrator has named the disks that cannot be found
  * @unmatched: the first entry of that list, if none of them exists
@@ -30,7 +31,7 @@ struct walk {
 	const char *root;
 	struct mounts mounts;
 	const char *path;
-	bool shared, lock_lun, listed;
+	bool shared, judges, lock_lun, listed;
 	char unmatched[80];
 	u64 sectors;
 	int depth;
@@ -94,11 +95,27 @@ static void exempt(struct walk *walk, const char *disk)
 	survey->stamp += st.st_ino;
 }
 
+static void foreign_note(struct walk *walk)
+{
+	if (!*walk->survey->foreign)
+		base_str_print(walk->survey->foreign, sizeof(walk->survey->foreign), "%s",
+			       walk->path);
+}
+
+static void disk_judge(struct walk *walk, const char *disk)
+{
+	if (!is_exempt(walk->survey, basename(disk)) && !begins(basename(disk), "zram") &&
+	    !begins(basename(disk), "ram"))
+		foreign_note(walk);
+}
+
 static void disk_take(struct walk *walk, const char *disk)
 {
 	const char *name = basename(disk);
 
-	if (!walk->shared)
+	if (walk->judges)
+		disk_judge(walk, disk);
+	else if (!walk->shared)
 		exempt(walk, disk);
 	else if (is_exempt(walk->survey, name))
 		gates_object(walk->survey, "it needs disk %s, which also holds %s of a package; "
@@ -138,7 +155,7 @@ static bool lower_walk(struct walk *walk, const char *disk)
 		return devices_walk(walk, gates_glob("%s/sys/block/nvme%uc*n%u", walk->root,
 						     subsystem, namespace));
 	if (walk->shared && is_replicated(basename(disk)))
-		return true;
+		return !walk->judges;
 	return devices_walk(walk, gates_glob("%s/slaves/*", disk));
 }
 
@@ -179,14 +196,42 @@ static bool btrfs_walk(struct walk *walk, const char *source)
 	return count_of(own);
 }
 
+/* Return: false if its disks are not known. */
+static bool mount_walk(struct walk *walk, const struct mount_entry *mount)
+{
+	if (!strcmp(mount->type, "btrfs"))
+		return btrfs_walk(walk, mount->source);
+	return number_walk(walk, makedev(mount->major, mount->minor));
+}
+
+/* These keep nothing, or keep it on this node, or in other mounts. */
+static bool is_diskless(const char *type)
+{
+	static const char types[] = " autofs binfmt_misc bpf cgroup cgroup2 configfs debugfs devpts "
+		"devtmpfs efivarfs fuse.gvfsd-fuse fuse.lxcfs fuse.portal fusectl hugetlbfs mqueue "
+		"nfsd nsfs overlay proc pstore ramfs rootfs rpc_pipefs securityfs selinuxfs sysfs "
+		"tmpfs tracefs zfs ";
+	char word[64];
+
+	base_str_print(word, sizeof(word), " %s ", type);
+	return strstr(types, word);
+}
+
+/* Nothing shows whose dirty pages a file system has, so each that can have some counts. */
+static void mount_judge(struct walk *walk, const struct mount_entry *mount)
+{
+	if (begins(mount->super_options, "ro") || is_diskless(mount->type))
+		return;
+	if (!mount_walk(walk, mount) && !(mount->major && walk->listed))
+		foreign_note(walk);
+}
+
 static void file_walk(struct walk *walk, const char *path)
 {
 	const struct mount_entry *mount = mounts_of_path(&walk->mounts, path);
 	const char *type = mount ? mount->type : "an unknown file system";
 
-	if (mount && (strcmp(type, "btrfs") ?
-		      number_walk(walk, makedev(mount->major, mount->minor)) :
-		      btrfs_walk(walk, mount->source)))
+	if (mount && mount_walk(walk, mount))
 		return;
 	if (walk->shared || !strcmp(type, "tmpfs") || !strcmp(type, "rootfs"))
 		return;
@@ -292,5 +337,10 @@ void gates_disks_survey(struct gates_survey *survey, const struct gates_plan *pl
 	walk.shared = true;
 	for (const char *pattern = plan->shared; *pattern; pattern += strlen(pattern) + 1)
 		pattern_walk(&walk, pattern);
+	walk.judges = true;
+	for (u32 i = 0; i < walk.mounts.count && !*survey->foreign; i++) {
+		walk.path = walk.mounts.entry[i].point;
+		mount_judge(&walk, &walk.mounts.entry[i]);
+	}
 	mounts_free(&walk.mounts);
 }

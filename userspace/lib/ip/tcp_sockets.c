@@ -58,6 +58,7 @@ static struct tcp_socket socket_of(const struct nlmsghdr *message)
 		ntohs(head->id.idiag_sport), ntohs(head->id.idiag_dport),
 		.stuck = CLOSED & 1 << head->idiag_state &&
 			 (head->idiag_timer == TIMER_PROBE || head->idiag_retrans),
+		.orphan = CLOSED & 1 << head->idiag_state && !head->idiag_inode,
 		.unread = head->idiag_rqueue, .unsent = head->idiag_wqueue,
 	};
 

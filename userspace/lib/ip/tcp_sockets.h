@@ -14,6 +14,7 @@ struct tcp_socket {
 	u16 local_port, remote_port;
 	u64 cgroup;		/* the id; 0: not known */
 	bool stuck;		/* its program has closed it, and the rest does not arrive */
+	bool orphan;		/* no program has it any more, and the kernel sends the rest */
 	bool unread;		/* a connection has data that its program has not read yet */
 	bool unsent;		/* it has data that the peer has not acknowledged yet */
 };

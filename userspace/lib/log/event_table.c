@@ -103,6 +103,18 @@ static const struct event_kind event_kinds[] = {
 	  "isolation.rst). The key mode is gates (its packages are frozen and cut off from clients "
 	  "and shared disks) or idle (the node runs nothing).",
 	  "Repair the heartbeat networks.", NULL },
+	{ "purge-begin", "3265696ea3d84f9693757212dcfa781e", LOG_CRIT,
+	  "why",
+	  "@TOCSIN_NODE@ is out of the cluster, and ends its packages: @TOCSIN_WHY@",
+	  "The node was cut off for too long, and other nodes may have taken over its packages. It "
+	  "kills them behind its shut gates. It is reset if that fails.",
+	  "Check the heartbeat networks.", NULL },
+	{ "purge-end", "d67686ac792c4cf8bc614a5c4e99315a", LOG_NOTICE,
+	  "took_ns",
+	  "@TOCSIN_NODE@ has ended its packages, and joins again without a reset",
+	  "No process, address or connection of the packages is left. The gates open, and cmcld "
+	  "restarts.",
+	  "cmwhy shows where the packages run now.", NULL },
 	{ "isolation-over", "bc5e23acb57b40f0a15ef58c6c86d05e", LOG_INFO,
 	  "outage_ns",
 	  "@TOCSIN_NODE@ has a quorum again after @TOCSIN_OUTAGE_NS@ ns",

@@ -26,6 +26,8 @@ const struct conf_item *conf_item_next(const struct conf *conf,
 				       const struct conf_item *item, const char *keyword);
 /* May it attach storage that the storage monitor does not know? */
 bool conf_item_hides_storage(const struct conf *conf, const struct conf_package *package);
+/* May its commands or modules start work outside their cgroups? */
+bool conf_item_escapes(const struct conf *conf, const struct conf_package *package);
 /* Does it have a script or a command, and no run_script? Then the keyword unconfined applies. */
 bool conf_confine_applies(const struct conf *conf, const struct conf_package *package);
 enum conf_item_role conf_item_role(const struct conf_item *item);

@@ -11,4 +11,10 @@ void pkg_no_quorum(struct pkg *pkg, u64 now_ns);
 /* May a unit or agent of a package be active on this node, outside the cluster? */
 bool pkg_outside_possible(const struct pkg *pkg);
 
+/**
+ * pkg_purge_obstacle - would the end of this node's runs be less safe than a reset? (rule 35)
+ * Return: NULL, or the reason, which continues a sentence that begins with @package.
+ */
+const char *pkg_purge_obstacle(const struct pkg *pkg, u16 *package);
+
 #endif

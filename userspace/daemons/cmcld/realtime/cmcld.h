@@ -41,6 +41,7 @@ struct cmcld_packages;
 struct cmcld_pet;
 struct cmcld_power;
 struct cmcld_publish;
+struct cmcld_purge;
 struct cmcld_resource_cmds;
 struct cmcld_resources;
 struct cmcld_roll;
@@ -89,6 +90,7 @@ struct cmcld {
 	struct cmcld_health *health;
 	struct cmcld_mode *mode;
 	struct cmcld_isolation *isolation;
+	struct cmcld_purge *purge;
 	struct cmcld_pet *pet;
 	struct cmcld_power *power;
 	struct cmcld_watchdog *watchdog;

@@ -29,6 +29,7 @@
 #include "cmcld_pkg.h"
 #include "cmcld_power.h"
 #include "cmcld_publish.h"
+#include "cmcld_purge.h"
 #include "cmcld_ready.h"
 #include "cmcld_realtime.h"
 #include "cmcld_report.h"
@@ -431,7 +432,8 @@ static int rooms_create(struct cmcld_thread *thread)
 	if (!err)
 		err = cmcld_publish_create(cmcld);
 	if (!err)
-		err = cmcld_mode_create(cmcld) ?: cmcld_isolation_create(cmcld);
+		err = cmcld_mode_create(cmcld) ?: cmcld_purge_create(cmcld) ?:
+		      cmcld_isolation_create(cmcld);
 	if (!err && thread->places.lan)
 		err = cmcld_subnet_create(cmcld) ?: cmcld_clients_create(cmcld);
 	if (!err)
@@ -460,6 +462,7 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_subnet_destroy(cmcld);
 	cmcld_duplicate_destroy(cmcld);
 	cmcld_isolation_destroy(cmcld);
+	cmcld_purge_destroy(cmcld);
 	cmcld_mode_destroy(cmcld);
 	cmcld_publish_destroy(cmcld);
 	cmcld_storage_destroy(cmcld);

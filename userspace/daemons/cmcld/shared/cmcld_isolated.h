@@ -15,6 +15,7 @@
  * @count, @total_ns: of the outages that have outlasted a lease, and have ended
  * @last_ns, @ended_ns, @epoch: the length and the end of the last one, and the view at its start
  * @obstacle: why it would be reset instead, unless it is idle; or empty
+ * @purge_obstacle: why it would be reset if it were excluded, unless it is idle; or empty
  * @doubtful_adapter: the loss of its link may keep the gates from shutting; or empty
  */
 struct cmcld_isolated {
@@ -22,7 +23,7 @@ struct cmcld_isolated {
 	bool now, regroups;
 	u64 count, total_ns;
 	u64 last_ns, ended_ns, epoch;
-	char obstacle[GATES_WHY_MAX];
+	char obstacle[GATES_WHY_MAX], purge_obstacle[GATES_WHY_MAX];
 	char doubtful_adapter[CORE_GATE_NAME_SIZE];
 };
 

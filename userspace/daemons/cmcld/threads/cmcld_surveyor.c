@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include <assist/assist.h>
+#include <assist/assist_outside.h>
 #include <ip/relocatable.h>
 
 #include "cmcld_aside.h"
@@ -53,6 +54,7 @@ static u64 work(struct cmcld_aside *aside)
 	gates_survey_run(&result.gates, &surveyor->plan, "");
 	err = relocatable_notes(ASSIST_STATE_DIR, note_seen, &result.has_address);
 	result.has_address |= err && err != -ENOENT;
+	assist_outside_find(ASSIST_STATE_DIR, result.outside);
 	cmcld_queue_post(surveyor->results, &result, sizeof(result));
 	return 0;
 }

@@ -7,10 +7,11 @@
 
 struct cmcld_surveyor;
 
-/* @has_address: cmmodnet has added one, or that is not known. */
+/* @has_address: cmmodnet has added one, or that is not known. @outside: see assist_outside.h */
 struct cmcld_surveyed {
 	struct gates_survey gates;
 	bool has_address;
+	char outside[CONF_NAME_MAX + 1];
 };
 
 /* Return: 0 or -errno. */

@@ -10,6 +10,8 @@
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_job.h"
 #include "cmsrvassistd_leftover.h"
+#include "cmsrvassistd_purge.h"
+#include "cmsrvassistd_socket.h"
 #include "cmsrvassistd_watch.h"
 
 #include <assist/assist_frozen.h>
@@ -183,6 +185,20 @@ static bool is_told_to_end(void)
 	return !sigpending(&pending) && sigismember(&pending, SIGTERM);
 }
 
+/* A killed process runs no instruction of its own, so the thaw only serves the stops. */
+static void pause_end_by_purge(struct assistd *assistd)
+{
+	behind_ns = behind_now_ns();
+	if (base_purge_state() != BASE_PURGE_ASKED || assistd->purges)
+		return;
+	assistd_socket_disown(assistd);
+	if (!assistd_purge_kill(assistd))
+		return;
+	base_log(BASE_LOG_NOTICE, "this node is excluded: its packages are killed");
+	packages_freeze(assistd, false);
+	assistd_purge_begin(assistd);
+}
+
 /* The loop does not run meanwhile: a step or a package's log could block on a shut disk. */
 static int pause_follow(sd_event_source *source, u64 usec, void *data)
 {
@@ -202,7 +218,12 @@ static int pause_follow(sd_event_source *source, u64 usec, void *data)
 			}
 			poll(NULL, 0, GLANCE_MS);
 		}
-		base_log(BASE_LOG_NOTICE, "the isolation is over: the packages go on");
+		if (!base_purge_state())
+			base_log(BASE_LOG_NOTICE, "the isolation is over: the packages go on");
+	}
+	if (base_purge_state()) {
+		pause_end_by_purge(assistd);
+		return 0;
 	}
 	packages_freeze(assistd, false);
 	behind_ns = behind_now_ns();
@@ -227,8 +248,11 @@ void assistd_freeze_open(struct assistd *assistd)
 	behind_ns = behind_now_ns();
 	if (err >= 0)
 		err = sd_event_source_set_priority(watch, SD_EVENT_PRIORITY_IMPORTANT);
+	if (base_purge_state() == BASE_PURGE_ASKED)
+		base_purge_set(BASE_PURGE_FAILED, "cmsrvassistd has restarted meanwhile");
 	/* The daemon before may have been killed in a pause. */
-	packages_freeze(assistd, err >= 0 && base_pause_holds());
+	packages_freeze(assistd, (err >= 0 && base_pause_holds()) ||
+			base_purge_state() == BASE_PURGE_FAILED);
 	if (err >= 0 && base_pause_holds())
 		err = sd_event_add_time_relative(assistd->event, NULL, CLOCK_BOOTTIME, HELLO_US,
 						 1000, pause_follow, assistd);

@@ -5,6 +5,8 @@
 #include "cmservice_promote.h"
 #include "cmservice_replica.h"
 
+#include <base/base_pause.h>
+
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -197,6 +199,17 @@ static void down_begin(struct service *service)
 			 replica_role.failed);
 }
 
+/* The node is excluded, and the server has been killed: there is nobody to tell or to wait for. */
+static int stop_alone(struct service *service)
+{
+	int code = service_agent_down(service, false);
+
+	if (!code)
+		replica_role_save(service, CONF_REPLICA_NONE, false);
+	replica_unlock();
+	return code;
+}
+
 int replica_stop(struct service *service)
 {
 	struct replica_plan plan;
@@ -204,6 +217,8 @@ int replica_stop(struct service *service)
 
 	if (!replica_lock(service))
 		return OCF_ERR_GENERIC;
+	if (base_purge_state())
+		return stop_alone(service);
 	down_begin(service);
 	plan = plan_down(true);
 	if (replica_role.role >= CONF_REPLICA_CHANGING) {

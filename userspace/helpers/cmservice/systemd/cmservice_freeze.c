@@ -2,6 +2,7 @@
 /* Tells cmsrvassistd which cgroups of units it has to freeze in an isolation. */
 #include "cmservice_family.h"
 
+#include <assist/assist_outside.h>
 #include <base/base_pause.h>
 
 #include <stdio.h>
@@ -39,12 +40,28 @@ static void pattern_print(FILE *out, const char *unit)
 	fprintf(out, "/{,_}%s\n", unit_instance(unit, "*", name));
 }
 
+bool service_unit_works_outside(const char *unit)
+{
+	return service_unit_outlasts(unit) ||
+	       (unit_is(unit, ".service") && service_container_started(unit));
+}
+
+static void outside_note(const struct service *service, json_t *members)
+{
+	bool outside = service_unit_works_outside(service->unit);
+
+	each_unit(members, name)
+		outside = outside || service_unit_works_outside(name);
+	assist_outside_set(service_package(), service->note, outside);
+}
+
 void service_freeze_note(const struct service *service, json_t *members)
 {
 	char path[BASE_PATH_MAX], *text = NULL;
 	size_t length;
 	FILE *out = open_memstream(&text, &length);
 
+	outside_note(service, members);
 	if (!out)
 		return;
 	if (may_freeze(service->unit))

@@ -57,6 +57,11 @@ bool service_unit_is_daemon(const char *unit)
 	return !is_oneshot(unit) || (remains(unit) && has_work(unit, "ExecStop"));
 }
 
+bool service_unit_outlasts(const char *unit)
+{
+	return unit_is(unit, ".service") && remains(unit) && service_unit_is_daemon(unit);
+}
+
 bool service_unit_is_basic(const char *unit)
 {
 	return !strncmp(unit, "tocsin-", strlen("tocsin-")) || unit_is(unit, ".slice") ||

@@ -14,6 +14,8 @@ bool service_unit_is_job(const char *unit);
 bool service_unit_is_group(const char *unit);
 /* A daemon has processes, or work that its ExecStop ends. */
 bool service_unit_is_daemon(const char *unit);
+/* Is the work of a daemon more than its processes, or may it be? */
+bool service_unit_outlasts(const char *unit);
 /* No package may have a basic unit, such as network-online.target. */
 bool service_unit_is_basic(const char *unit);
 /* True also if systemd does not tell. */

@@ -61,6 +61,8 @@ int service_guards_update(int lock, json_t *units);
 
 /* cmservice_freeze.c. @members: of a family, or NULL */
 void service_freeze_note(const struct service *service, json_t *members);
+/* Would its work survive the end of all its processes? */
+bool service_unit_works_outside(const char *unit);
 /* A stop begins: the units are no longer frozen, because systemd's timeouts would run on. */
 void service_freeze_end(const struct service *service);
 /* Counts the isolations since then, and one that had only just ended then. */

@@ -9,6 +9,7 @@
 #include "cmservice_unit.h"
 
 #include <assist/assist_tag.h>
+#include <base/base_pause.h>
 
 #include <signal.h>
 
@@ -278,6 +279,9 @@ bool service_unit_end(struct service *service)
 
 	service_bus_remember(false);
 	service_unit_permit(service, false);
+	if (base_purge_state() && service_unit_works_outside(service->unit))
+		return service_fail(service, ASSIST_CAUSE_STOP, "%s has work outside its cgroup",
+				    service->unit);
 	if (service_bus_activity(service->unit, &state) < 0)
 		return service_bus_failed(service);
 	repeated = unit_is_down(&state) &&

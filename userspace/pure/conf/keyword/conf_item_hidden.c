@@ -51,3 +51,15 @@ bool conf_item_hides_storage(const struct conf *conf, const struct conf_package 
 			return true;
 	return package->run_script || package->halt_script;
 }
+
+/* Only "unconfined no" has an item. */
+bool conf_item_escapes(const struct conf *conf, const struct conf_package *package)
+{
+	const struct conf_item *item = NULL;
+
+	while ((item = conf_item_next(conf, package, item, NULL)))
+		if (item->tag == CONF_TAG_MODULE)
+			return true;
+	return conf_confine_applies(conf, package) &&
+	       !conf_item_next(conf, package, NULL, "unconfined");
+}

@@ -133,6 +133,7 @@ struct pkg_local {
 	u64 told_ns;
 	struct pkg_probe probe;
 	enum pkg_writes writes;		/* by its definition */
+	bool escapes;			/* likewise */
 	bool reserved;			/* the storage monitor says so */
 	bool broken;			/* PKG_STORAGE_BROKEN */
 	bool broken_unwatched;		/* and it was so while the package was not watched */

@@ -52,6 +52,7 @@ void pkg_run_begin(struct pkg_settings *settings, u32 run, enum pkg_phase phase)
 	local->rules = local->outdated ? before.rules : settings->rules;
 	local->writes = before.left && before.writes > settings->writes ? before.writes :
 									  settings->writes;
+	local->escapes = settings->escapes || (before.left && before.escapes);
 }
 
 void pkg_run_configure(struct pkg_settings *settings)

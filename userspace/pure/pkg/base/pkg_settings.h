@@ -55,6 +55,7 @@ struct pkg_settings {
 	bool storage;			/* it has some */
 	bool attaches;			/* a script may attach it during the start */
 	bool attributes;		/* it needs their table */
+	bool escapes;			/* its commands may start work outside their cgroups */
 	enum pkg_writes writes;
 	u8 promotable;
 	u16 replicas;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <conf/conf_item.h>
+#include <pkg/pkg_isolation.h>
 #include <pkg/pkg_run.h>
 
 #include "pkg_private.h"
@@ -31,6 +32,8 @@ void pkg_writes_configure(struct pkg *pkg, const struct conf *conf)
 		/* A run keeps the storage that it was started with. */
 		if (settings->local.writes < settings->writes)
 			settings->local.writes = settings->writes;
+		settings->escapes = conf_item_escapes(conf, package);
+		settings->local.escapes |= settings->escapes;
 	}
 }
 
@@ -40,6 +43,34 @@ enum pkg_writes pkg_writes_here(const struct pkg_local *local)
 
 	return local->writes == PKG_WRITES_UNRESERVED && reserved ? PKG_WRITES_RESERVED :
 								    local->writes;
+}
+
+static const char *purge_obstacle_of(const struct pkg *pkg, const struct pkg_settings *settings)
+{
+	const struct pkg_local *local = &settings->local;
+
+	if (settings->slot != PKG_NOBODY && pkg->slot[settings->slot].record.maintenance)
+		return "is in maintenance mode";
+	if (pkg_probe_doubts(&local->probe))
+		return "may be active outside the cluster";
+	if (!local->left)
+		return NULL;
+	if (local->writes == PKG_WRITES_UNKNOWN)
+		return "has a script, agent or unit that may attach storage";
+	if (local->writes != PKG_WRITES_NONE)
+		return "uses the cluster's storage";
+	return local->escapes ? "has a module, or a command that is unconfined" : NULL;
+}
+
+const char *pkg_purge_obstacle(const struct pkg *pkg, u16 *package)
+{
+	for (*package = 0; *package < pkg->settings_count; ++*package) {
+		const char *why = purge_obstacle_of(pkg, &pkg->settings[*package]);
+
+		if (why)
+			return why;
+	}
+	return NULL;
 }
 
 /* Return: why the package needs the full wait; NULL: it does not. */

@@ -173,12 +173,9 @@ void pkg_probe_settle(struct pkg *pkg)
 
 bool pkg_outside_possible(const struct pkg *pkg)
 {
-	for (u16 i = 0; i < pkg->settings_count; i++) {
-		const struct pkg_probe *probe = &pkg->settings[i].local.probe;
-
-		if (probe->active || (probe->digest && !probe->known))
+	for (u16 i = 0; i < pkg->settings_count; i++)
+		if (pkg_probe_doubts(&pkg->settings[i].local.probe))
 			return true;
-	}
 	return false;
 }
 

@@ -36,6 +36,12 @@ struct pkg_probe {
 	u64 told_ns;
 };
 
+/* May a unit or agent of the package be active on this node, outside the cluster? */
+static inline bool pkg_probe_doubts(const struct pkg_probe *probe)
+{
+	return probe->active || (probe->digest && !probe->known);
+}
+
 /**
  * struct pkg_answers - what the nodes have said of one package; bit (id - 1)
  * @listed: the nodes of the package

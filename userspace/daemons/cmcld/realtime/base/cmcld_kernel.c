@@ -324,6 +324,11 @@ int cmcld_kernel_resign(struct cmcld_kernel *kernel)
 	return answered(kernel, nl_resign(asking(kernel)));
 }
 
+int cmcld_kernel_purge_end(struct cmcld_kernel *kernel)
+{
+	return answered(kernel, nl_purge_end(asking(kernel)));
+}
+
 int cmcld_kernel_status(struct cmcld_kernel *kernel, struct nl_status *status)
 {
 	return answered(kernel, nl_status_get(asking(kernel), status));

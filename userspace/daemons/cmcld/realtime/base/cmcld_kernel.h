@@ -57,6 +57,7 @@ int cmcld_kernel_isolation(struct cmcld_kernel *kernel, u64 timeout_ns,
 			   enum core_isolation_mode mode);
 void cmcld_kernel_notes_add(struct cmcld_kernel *kernel, u16 id, u16 notes);
 int cmcld_kernel_resign(struct cmcld_kernel *kernel);
+int cmcld_kernel_purge_end(struct cmcld_kernel *kernel);
 int cmcld_kernel_status(struct cmcld_kernel *kernel, struct nl_status *status);
 /* The time of the newest heartbeat from node @id; 0: not known. */
 u64 cmcld_kernel_heard_ns(struct cmcld_kernel *kernel, u16 id);

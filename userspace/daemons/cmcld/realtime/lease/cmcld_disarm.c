@@ -52,10 +52,15 @@ int cmcld_resign(struct cmcld *cmcld)
 	const struct conf_cluster *cluster = &cmcld->conf->cluster;
 
 	if (!cmcld_mode_idle(cmcld))
-		return -EBUSY;
+		return cmcld_kernel_resign(cmcld->kernel);
 	for (u16 i = 0; i < cluster->node_count; i++)
 		if (cluster->node[i].id != cmcld->self)
 			cmcld_kernel_notes_add(cmcld->kernel, cluster->node[i].id, CORE_HB_RESIGNS);
 	cmcld_mode_leave(cmcld);
 	return ended(cmcld, cmcld_kernel_resign(cmcld->kernel));
+}
+
+int cmcld_disarm_purged(struct cmcld *cmcld)
+{
+	return ended(cmcld, cmcld_kernel_purge_end(cmcld->kernel));
 }

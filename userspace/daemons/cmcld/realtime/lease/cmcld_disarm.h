@@ -8,5 +8,7 @@
 int cmcld_disarm(struct cmcld *cmcld, bool force);
 /* Succeeds only on an idle node (rule 24), which begins nothing afterwards. */
 int cmcld_resign(struct cmcld *cmcld);
+/* The packages have ended behind shut gates. */
+int cmcld_disarm_purged(struct cmcld *cmcld);
 
 #endif

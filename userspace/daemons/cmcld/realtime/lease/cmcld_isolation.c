@@ -15,6 +15,7 @@
 #include "cmcld_pet.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
+#include "cmcld_purge.h"
 #include "names.h"
 
 /* The state is read and not taken from events, which may be lost. */
@@ -87,6 +88,8 @@ static void state_take(struct cmcld *cmcld, const struct core_isolation *kernel,
 		lease_ended(cmcld);
 	if (is_new)
 		member_tell(cmcld, kernel->lease_ns);
+	if (kernel->state == CORE_ISOLATION_PURGING)
+		cmcld_member_event(cmcld, &(struct member_event){ .type = MEMBER_EVENT_EXCLUDED });
 }
 
 /* Rule 26. No package can be halted behind shut gates, so a shutdown would hang. */
@@ -141,7 +144,7 @@ static void on_timer(void *arg, u64 now_ns)
 	const struct core_isolation *kernel = &own->shown.kernel;
 	u64 next_ns = now_ns + LOOK_NS;
 
-	if (cmcld_member_left(cmcld) ||
+	if (cmcld_member_left(cmcld) || cmcld_purge_begun(cmcld) ||
 	    (!cmcld->conf->cluster.isolation_timeout_ns && !cmcld_mode_timeout_ns(cmcld) &&
 	     !kernel->timeout_ns && !*cmcld_mode_obstacle(cmcld)))
 		return;
@@ -149,6 +152,8 @@ static void on_timer(void *arg, u64 now_ns)
 	if (cmcld_kernel_status(cmcld->kernel, &own->status))
 		return;
 	state_take(cmcld, &own->status.isolation, now_ns);
+	if (cmcld_purge_begun(cmcld))
+		return;
 	doubt_take(cmcld, &own->status);
 	if (kernel->state && !own->shown.now && kernel->lease_ns < next_ns)
 		cmcld_loop_timer_set(cmcld->loop, own->timer, kernel->lease_ns);
@@ -190,7 +195,7 @@ void cmcld_isolation_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *
 	if (!cmcld->isolation)
 		return;
 	snapshot->isolated = cmcld->isolation->shown;
-	memcpy(snapshot->isolated.obstacle, cmcld_mode_obstacle(cmcld), GATES_WHY_MAX);
+	cmcld_mode_snapshot(cmcld, &snapshot->isolated);
 	snapshot->isolated.regroups = !snapshot->isolated.now &&
 				      member_quorum_lost(cmcld_member_library(cmcld));
 	snapshot->stalled |= snapshot->isolated.now;

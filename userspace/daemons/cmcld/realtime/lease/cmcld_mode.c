@@ -38,7 +38,7 @@ struct cmcld_mode {
 	enum core_isolation_mode mode;
 	bool installed, unattached, leaving;
 	int error;
-	char obstacle[GATES_WHY_MAX];
+	char obstacle[GATES_WHY_MAX], purge_obstacle[GATES_WHY_MAX];
 	struct cmcld_surveyed found;
 	struct gates_survey exempt;
 	u16 order_count;
@@ -79,16 +79,52 @@ static bool has_nothing(const struct cmcld *cmcld)
 	       !cmcld_pkg_active(cmcld) && !has_hold(cmcld) && !has_package(cmcld);
 }
 
+bool cmcld_mode_purge_obstacle(const struct cmcld *cmcld, char why[GATES_WHY_MAX])
+{
+	const struct cmcld_mode *own = cmcld->mode;
+	u16 package;
+	const char *fact = pkg_purge_obstacle(cmcld_pkg_library(cmcld), &package);
+
+	*why = '\0';
+	if (fact)
+		base_str_print(why, GATES_WHY_MAX, "package %s %s",
+			       cmcld->conf->package[package].name, fact);
+	else if (*own->found.outside)
+		base_str_print(why, GATES_WHY_MAX, "package %s has a unit with a container or with "
+			       "RemainAfterExit", own->found.outside);
+	else if (has_hold(cmcld))
+		base_str_copy(why, GATES_WHY_MAX, "it holds a volume group, disk or tape drive");
+	else if (own->found.has_address)
+		base_str_copy(why, GATES_WHY_MAX, "cmmodnet has added an address to it");
+	else if (*own->found.gates.foreign)
+		base_str_print(why, GATES_WHY_MAX, "%s is writable, and not on a disk of its system "
+			       "or of " GATES_OWN_DISKS, own->found.gates.foreign);
+	else if (!cmcld_assist_connected(cmcld->assist) || own->unattached)
+		base_str_copy(why, GATES_WHY_MAX, "cmsrvassistd has not reported its packages");
+	return *why;
+}
+
+/* The mode purge is reached by way of the mode gates, which a node keeps if the kernel refuses. */
+static enum core_isolation_mode mode_choose(const struct cmcld *cmcld, u64 timeout_ns, bool idle)
+{
+	const struct cmcld_mode *own = cmcld->mode;
+
+	if (timeout_ns && idle)
+		return CORE_MODE_IDLE;
+	if (!timeout_ns || *own->obstacle || own->leaving)
+		return CORE_MODE_RESET;
+	if (own->mode == CORE_MODE_RESET || own->mode == CORE_MODE_IDLE ||
+	    timeout_ns != own->timeout_ns || *own->purge_obstacle)
+		return CORE_MODE_GATES;
+	return CORE_MODE_PURGE;
+}
+
 /* The kernel refuses while the node is isolated. The next update tries again. */
 static void mode_set(struct cmcld *cmcld, u64 timeout_ns, bool idle)
 {
+	enum core_isolation_mode mode = mode_choose(cmcld, timeout_ns, idle);
 	struct cmcld_mode *own = cmcld->mode;
-	enum core_isolation_mode mode = CORE_MODE_RESET;
 
-	if (timeout_ns && idle)
-		mode = CORE_MODE_IDLE;
-	else if (timeout_ns && !*own->obstacle && !own->leaving)
-		mode = CORE_MODE_GATES;
 	if ((timeout_ns == own->timeout_ns && mode == own->mode) ||
 	    cmcld_kernel_isolation(cmcld->kernel, timeout_ns, mode))
 		return;
@@ -239,7 +275,27 @@ const char *cmcld_mode_obstacle(const struct cmcld *cmcld)
 
 bool cmcld_mode_unsafe(const struct cmcld *cmcld)
 {
-	return cmcld->mode->mode == CORE_MODE_GATES && cmcld->mode->found.gates.unsafe;
+	const struct cmcld_mode *own = cmcld->mode;
+
+	return (own->mode == CORE_MODE_GATES || own->mode == CORE_MODE_PURGE) &&
+	       own->found.gates.unsafe;
+}
+
+static void purge_obstacle_update(struct cmcld *cmcld)
+{
+	char why[GATES_WHY_MAX];
+
+	cmcld_mode_purge_obstacle(cmcld, why);
+	if (!strcmp(why, cmcld->mode->purge_obstacle))
+		return;
+	base_str_copy(cmcld->mode->purge_obstacle, GATES_WHY_MAX, why);
+	cmcld_publish_mark(cmcld);
+}
+
+void cmcld_mode_snapshot(const struct cmcld *cmcld, struct cmcld_isolated *isolated)
+{
+	memcpy(isolated->obstacle, cmcld->mode->obstacle, GATES_WHY_MAX);
+	memcpy(isolated->purge_obstacle, cmcld->mode->purge_obstacle, GATES_WHY_MAX);
 }
 
 void cmcld_mode_update(struct cmcld *cmcld, const struct nl_status *status)
@@ -252,6 +308,7 @@ void cmcld_mode_update(struct cmcld *cmcld, const struct nl_status *status)
 	    cmcld_surveyor_plan(own->surveyor, cmcld->conf, cmcld->self))
 		own->planned = cluster->generation;
 	obstacle_update(cmcld, status);
+	purge_obstacle_update(cmcld);
 	if (!own->installed || own->leaving || status->isolation.state != CORE_ISOLATION_NONE)
 		return;
 	mode_set(cmcld, cluster->isolation_timeout_ns, has_nothing(cmcld));

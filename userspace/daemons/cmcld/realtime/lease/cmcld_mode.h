@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Tells the kernel what this node does without a quorum: reset, gates or idle (membership.rst,
- * rules 23 and 24). Nothing resets an idle node, so it leaves that mode before any effect.
+ * Tells the kernel what this node does without a quorum: reset, gates, purge or idle
+ * (membership.rst, Isolation). Nothing resets an idle node, so it leaves that mode before any
+ * effect. The mode purge may lag, because a purge begins with a fresh look for obstacles.
  */
 #ifndef CMCLD_MODE_H
 #define CMCLD_MODE_H
@@ -19,6 +20,9 @@ u64 cmcld_mode_timeout_ns(const struct cmcld *cmcld);
 bool cmcld_mode_idle(const struct cmcld *cmcld);
 /* Why the node cannot wait behind gates; or "". */
 const char *cmcld_mode_obstacle(const struct cmcld *cmcld);
+/* Must the node be reset if it is excluded now, although it can wait? Then sets @why. */
+bool cmcld_mode_purge_obstacle(const struct cmcld *cmcld, char why[GATES_WHY_MAX]);
+void cmcld_mode_snapshot(const struct cmcld *cmcld, struct cmcld_isolated *isolated);
 /* Does the kernel still rely on gates that this obstacle may bypass? */
 bool cmcld_mode_unsafe(const struct cmcld *cmcld);
 

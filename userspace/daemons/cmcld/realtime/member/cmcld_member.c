@@ -18,6 +18,7 @@
 #include "cmcld_pkg.h"
 #include "cmcld_power.h"
 #include "cmcld_publish.h"
+#include "cmcld_purge.h"
 #include "cmcld_records.h"
 #include "cmcld_report.h"
 #include "cmcld_tie.h"
@@ -257,6 +258,9 @@ static void carry_out(struct cmcld *cmcld, const struct member_action *action)
 	case MEMBER_ACTION_TOC:
 		do_toc(cmcld, action->reason);
 		break;
+	case MEMBER_ACTION_PURGE:
+		cmcld_purge_begin(cmcld, action->reason);
+		break;
 	case MEMBER_ACTION_ASK_GENERATION:
 		cmcld_catchup_ask(cmcld);
 		break;
@@ -375,6 +379,11 @@ void cmcld_member_leave(struct cmcld *cmcld)
 		do_left(cmcld, true);
 	else
 		give(cmcld, &event);
+}
+
+void cmcld_member_purged(struct cmcld *cmcld)
+{
+	do_left(cmcld, false);
 }
 
 void cmcld_member_weigh(struct cmcld *cmcld)

@@ -22,6 +22,8 @@ void cmcld_member_start(struct cmcld *cmcld);
 void cmcld_member_form(struct cmcld *cmcld, const u16 *nodes, u16 count);
 /* Leave; packages are halted already. Who starts over just then stays away. */
 void cmcld_member_leave(struct cmcld *cmcld);
+/* The purge has ended, and the kernel has disarmed: start over. */
+void cmcld_member_purged(struct cmcld *cmcld);
 
 void cmcld_member_message(struct cmcld *cmcld, const struct member_message *message);
 void cmcld_member_gasp(struct cmcld *cmcld, const struct core_event *event,
