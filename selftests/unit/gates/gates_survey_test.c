@@ -96,6 +96,38 @@ static void finds_disks_and_obstacles(void **state)
 	}
 }
 
+static const struct {
+	const char *change, *foreign;
+} mounts[] = {
+	{ "mounted 2 0:9 /run tmpfs; mounted 3 240:3 /boot ext4", "" },
+	{ "disk zram0 10 .; mounted 2 240:10 /tmp ext4", "" },
+	{ "mounted 2 240:9 /srv xfs", "/srv" },
+	{ "mounted 2 240:9 /srv xfs; echo /dev/sdd >etc/tocsin/own-disks", "" },
+	{ "mounted 2 240:7 /srv gfs2; echo /dev/sdb >etc/tocsin/own-disks", "/srv" },
+	{ "mounted 2 0:9 /home nfs4; : >etc/tocsin/own-disks", "/home" },
+	{ "mounted 2 0:9 /mnt fuse.sshfs", "/mnt" },
+	{ "echo '2 1 0:9 / /usr/share ro - nfs4 x ro' >>proc/self/mountinfo", "" },
+	{ "echo '2 1 0:9 / /view ro - nfs4 x rw' >>proc/self/mountinfo", "/view" },
+	{ "disk drbd0 10 slaves; on drbd0 sda/sda2; mounted 2 240:10 /srv xfs", "/srv" },
+};
+
+static void finds_mounts_that_prevent_a_purge(void **state)
+{
+	static const struct gates_plan plan;
+	struct gates_survey survey;
+
+	for (size_t i = 0; i < sizeof(mounts) / sizeof(mounts[0]); i++) {
+		char root[] = "/tmp/gates.XXXXXX";
+
+		assert_non_null(mkdtemp(root));
+		shell(root, NODE, mounts[i].change);
+		gates_survey_run(&survey, &plan, root);
+		shell(root, "rm -r sys proc etc dev var", "rmdir \"$PWD\"");
+		assert_string_equal(survey.obstacle, "");
+		assert_string_equal(survey.foreign, mounts[i].foreign);
+	}
+}
+
 #define NETWORK	"ip link add v0 type veth peer v1; ip address add 10.1.0.1/16 dev v0; " \
 		"ip link set v0 up; ip link set v1 up; mkdir -p sys/class/net/v1; " \
 		"echo DEVTYPE=wireguard >sys/class/net/v1/uevent; " \
@@ -186,6 +218,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(finds_disks_and_obstacles),
+		cmocka_unit_test(finds_mounts_that_prevent_a_purge),
 		cmocka_unit_test(finds_tunnels),
 		cmocka_unit_test(leased_host_prefix_may_call_the_server),
 		cmocka_unit_test(explains_the_module),

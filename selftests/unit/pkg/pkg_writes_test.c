@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Which packages start early after last words. */
+/* Which packages start early after last words, and which let their node purge. */
 #include "pkg_world_setup.h"
 
 #include <pkg/pkg_amend.h>
+#include <pkg/pkg_isolation.h>
 #include <pkg/pkg_run.h>
 
 #include <conf/base/conf_tag.h>
@@ -82,6 +83,39 @@ static void by_its_definition(void **state)
 		world_form();
 		if (starts_early(0) != rows[i].early)
 			fail_msg("row %zu", i);
+	}
+}
+
+static const char *purge_obstacle(u16 node)
+{
+	u16 package;
+
+	return pkg_purge_obstacle(w.node[node].pkg, &package) ?: "";
+}
+
+static void only_plain_runs_are_purged(void **state)
+{
+	static const struct { u16 tag; const char *value; bool command; const char *why; } rows[] = {
+		{ 0, "", false, "" },
+		{ CONF_TAG_UNCONFINED, "", true, "" },
+		{ CONF_TAG_SERVICE_UNIT, "nginx.service", false, "" },
+		{ CONF_TAG_OCF_AGENT, "ocf:tocsin:postgresql", false, "" },
+		{ 0, "", true, "unconfined" },
+		{ CONF_TAG_MODULE, "tkit/apache/apache", false, "module" },
+		{ CONF_TAG_EXTERNAL, "/x", false, "script" },
+		{ CONF_TAG_VG, "vg", false, "the cluster's storage" },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
+		struct conf_package *db = prepare(rows[i].tag, rows[i].value);
+
+		db->service_count = 1;
+		db->service[0].cmd = rows[i].command;
+		world_form();
+		reserved(true);
+		if (!*rows[i].why || !strstr(purge_obstacle(1), rows[i].why))
+			assert_string_equal(purge_obstacle(1), rows[i].why);
+		assert_string_equal(purge_obstacle(2), "");
 	}
 }
 
@@ -171,6 +205,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(by_its_definition),
+		cmocka_unit_test(only_plain_runs_are_purged),
 		cmocka_unit_test(by_the_last_report),
 		cmocka_unit_test(queued_writes_lengthen_the_wait),
 		cmocka_unit_test(added_storage_waits_for_the_record),
