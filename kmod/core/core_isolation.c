@@ -158,7 +158,8 @@ void core_isolation_tick(struct core *core, u64 now_ns)
 	if (!core->armed || !core->installed.epoch)
 		return;
 	oldest_ns = core->ranked[core->installed.count - 1];
-	if (oldest_ns < now_ns && now_ns - oldest_ns >= core->detection_ns - core->config.interval_ns)
+	if (oldest_ns < now_ns &&
+	    now_ns - oldest_ns >= core->detection_ns - core->config.interval_ns)
 		core->isolation.missed_ns = now_ns;
 }
 

@@ -95,7 +95,7 @@ static const char *purge_obstacle(u16 node)
 
 static void only_plain_runs_are_purged(void **state)
 {
-	static const struct { u16 tag; const char *value; bool command; const char *why; } rows[] = {
+	static const struct { u16 tag; const char *value; bool cmd; const char *why; } rows[] = {
 		{ 0, "", false, "" },
 		{ CONF_TAG_UNCONFINED, "", true, "" },
 		{ CONF_TAG_SERVICE_UNIT, "nginx.service", false, "" },
@@ -110,7 +110,7 @@ static void only_plain_runs_are_purged(void **state)
 		struct conf_package *db = prepare(rows[i].tag, rows[i].value);
 
 		db->service_count = 1;
-		db->service[0].cmd = rows[i].command;
+		db->service[0].cmd = rows[i].cmd;
 		world_form();
 		reserved(true);
 		if (!*rows[i].why || !strstr(purge_obstacle(1), rows[i].why))

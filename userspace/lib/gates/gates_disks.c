@@ -207,10 +207,11 @@ static bool mount_walk(struct walk *walk, const struct mount_entry *mount)
 /* These keep nothing, or keep it on this node, or in other mounts. */
 static bool is_diskless(const char *type)
 {
-	static const char types[] = " autofs binfmt_misc bpf cgroup cgroup2 configfs debugfs devpts "
-		"devtmpfs efivarfs fuse.gvfsd-fuse fuse.lxcfs fuse.portal fusectl hugetlbfs mqueue "
-		"nfsd nsfs overlay proc pstore ramfs rootfs rpc_pipefs securityfs selinuxfs sysfs "
-		"tmpfs tracefs zfs ";
+	static const char types[] =
+		" autofs binfmt_misc bpf cgroup cgroup2 configfs debugfs devpts devtmpfs efivarfs"
+		" fuse.gvfsd-fuse fuse.lxcfs fuse.portal fusectl hugetlbfs mqueue nfsd nsfs overlay"
+		" proc pstore ramfs rootfs rpc_pipefs securityfs selinuxfs sysfs tmpfs tracefs"
+		" zfs ";
 	char word[64];
 
 	base_str_print(word, sizeof(word), " %s ", type);

@@ -97,8 +97,8 @@ bool cmcld_mode_purge_obstacle(const struct cmcld *cmcld, char why[GATES_WHY_MAX
 	else if (own->found.has_address)
 		base_str_copy(why, GATES_WHY_MAX, "cmmodnet has added an address to it");
 	else if (*own->found.gates.foreign)
-		base_str_print(why, GATES_WHY_MAX, "%s is writable, and not on a disk of its system "
-			       "or of " GATES_OWN_DISKS, own->found.gates.foreign);
+		base_str_print(why, GATES_WHY_MAX, "%s is writable, and not on a disk of its "
+			       "system or of " GATES_OWN_DISKS, own->found.gates.foreign);
 	else if (!cmcld_assist_connected(cmcld->assist) || own->unattached)
 		base_str_copy(why, GATES_WHY_MAX, "cmsrvassistd has not reported its packages");
 	return *why;
