@@ -198,15 +198,17 @@ static int definition_validate(void)
 
 static int guards_update(void)
 {
+	struct conf *conf = NULL;
 	int code, lock;
 
 	unlink("/run/tocsin/" UNIT_GUARDS_DUE);
-	code = service_guest_guards_update();
+	code = service_guest_guards_update(&conf);
 	lock = service_guards_lock();
-	code |= service_guards_update(lock, NULL);
+	code |= service_guards_update(&conf, lock, NULL);
 	if (lock >= 0)
 		close(lock);
-	service_guards_enforce();
+	service_guards_enforce(&conf);
+	free(conf);
 	return code;
 }
 

@@ -45,6 +45,21 @@ int installed_conf_load(const char *path, struct conf **conf, const char **reaso
 	return err;
 }
 
+int installed_conf_renew(const char *path, struct conf **conf, const char **reason)
+{
+	struct conf_binary_head head;
+	char *data = NULL;
+	ssize_t size = *conf ? base_file_read(path, CONF_BINARY_MAX, &data) : -ENOENT;
+	bool same = size > 0 && !conf_binary_head(&head, data, (size_t)size, NULL) &&
+		    head.checksum == (*conf)->checksum;
+
+	free(data);
+	if (same)
+		return 0;
+	free(*conf);
+	return installed_conf_load(path, conf, reason);
+}
+
 bool installed_conf_damaged(int err)
 {
 	return err == -EINVAL || err == -ENOTSUP;

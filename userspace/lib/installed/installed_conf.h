@@ -20,6 +20,9 @@ int installed_conf_load(const char *path, struct conf **conf, const char **reaso
  */
 int installed_conf_read(const char *path, bool staged, struct conf *conf, const char **reason);
 
+/* As installed_conf_load(), but keeps @conf, NULL or an earlier result, if the file is the same. */
+int installed_conf_renew(const char *path, struct conf **conf, const char **reason);
+
 /* Does this error mean that the file was read, but is damaged or of a later release? */
 bool installed_conf_damaged(int err);
 

@@ -222,13 +222,12 @@ static void former_take(struct guards *guards, bool known, bool ask)
  * @touched: see service_lists_renew(); NULL in the generator, which cannot ask systemd
  * Return: a new object with the text of each unit's guard; NULL if cmclconfig cannot be read.
  */
-static json_t *guards_find(const json_t *touched)
+static json_t *guards_find(struct conf **conf, const json_t *touched)
 {
 	bool reloaded = touched && !unlink(UNIT_GUARD_DIR MEMBERS_DUE);
 	struct guards guards;
 	const char *reason;
-	struct conf *conf;
-	int err = installed_conf_load(CONF_BINARY_PATH, &conf, &reason);
+	int err = installed_conf_renew(CONF_BINARY_PATH, conf, &reason);
 
 	if (err && err != -ENOENT) {
 		fprintf(stderr, "cmservice: no unit is guarded: " CONF_BINARY_PATH ": %s\n",
@@ -239,18 +238,17 @@ static json_t *guards_find(const json_t *touched)
 	serves_all = true;
 	service_bus_remember(false);
 	if (!err) {
-		conf_walk(&guards, conf, head_take);
+		conf_walk(&guards, *conf, head_take);
 		if (touched)
 			service_lists_renew(guards.heads, touched, reloaded);
-		conf_walk(&guards, conf, members_take);
+		conf_walk(&guards, *conf, members_take);
 	}
-	former_take(&guards, !err && conf_node_by_name(conf, base_host_name()), touched);
+	former_take(&guards, !err && conf_node_by_name(*conf, base_host_name()), touched);
 	if (touched)
 		former_heads_forget(&guards);
 	service_bus_remember(false);
 	serves_all = false;
 	json_decref(guards.heads);
-	free(conf);
 	return guards.units;
 }
 
@@ -275,10 +273,12 @@ static bool guards_write(const char *directory, json_t *units)
 
 int service_guards_generate(const char *directory)
 {
-	json_auto_t *units = guards_find(NULL);
+	struct conf *conf = NULL;
+	json_auto_t *units = guards_find(&conf, NULL);
 	bool written = guards_write(directory, units);
 	char path[BASE_PATH_MAX];
 
+	free(conf);
 	base_str_print(path, sizeof(path), "%s" MEMBERS_DUE, directory);
 	if (json_object_size(units))
 		base_file_write(path, "", 0, 0644);
@@ -294,9 +294,9 @@ static const char *unit_of_path(const char *path, char unit[UNIT_NAME_SIZE])
 }
 
 /* Return: what guards_write() would have to change, as a new object; NULL as in guards_find(). */
-static json_t *changes_find(const json_t *touched)
+static json_t *changes_find(struct conf **conf, const json_t *touched)
 {
-	json_t *changes = guards_find(touched);
+	json_t *changes = guards_find(conf, touched);
 	char unit[UNIT_NAME_SIZE];
 	glob_t found = { 0 };
 
@@ -334,14 +334,14 @@ static bool changes_make(json_t *changes, int lock)
 }
 
 /* Brings the guards up to date. Return: NULL, or why that has failed. */
-static const char *guards_renew(int lock, json_t *units)
+static const char *guards_renew(struct conf **conf, int lock, json_t *units)
 {
 	json_auto_t *touched = json_incref(units) ?: json_object();
 	bool interrupted = lseek(lock, 0, SEEK_END) > 0;
 
 	/* The configuration may change meanwhile, and a new guard may change the members. */
 	for (int rounds = 0; ; rounds++, interrupted = false) {
-		json_t *changes = changes_find(touched);
+		json_t *changes = changes_find(conf, touched);
 
 		json_decref(touched);
 		touched = changes;
@@ -412,9 +412,9 @@ int service_guards_lock(void)
 	return fd;
 }
 
-int service_guards_update(int lock, json_t *units)
+int service_guards_update(struct conf **conf, int lock, json_t *units)
 {
-	const char *failure = guards_renew(lock, units);
+	const char *failure = guards_renew(conf, lock, units);
 	glob_t found = { 0 };
 	bool removed = false;
 
@@ -439,12 +439,8 @@ static void booted_take(struct guards *guards, const struct conf_package *own, c
 	service_bus_remember(false);
 }
 
-void service_guards_enforce(void)
+void service_guards_enforce(struct conf **conf)
 {
-	struct conf *conf;
-
-	if (installed_conf_load(CONF_BINARY_PATH, &conf, NULL))
-		return;
-	conf_walk(NULL, conf, booted_take);
-	free(conf);
+	if (!installed_conf_renew(CONF_BINARY_PATH, conf, NULL))
+		conf_walk(NULL, *conf, booted_take);
 }

@@ -97,12 +97,10 @@ static size_t guests_list(const struct conf *conf, const char **word)
 	return count;
 }
 
-int service_guest_guards_update(void)
+int service_guest_guards_update(struct conf **conf)
 {
-	const char *reason;
-	struct conf *conf;
-	int err = installed_conf_load(CONF_BINARY_PATH, &conf, &reason), code = 0;
-	size_t count = err ? 0 : guests_list(conf, NULL);
+	int err = installed_conf_renew(CONF_BINARY_PATH, conf, NULL), code = 0;
+	size_t count = err ? 0 : guests_list(*conf, NULL);
 	const char **argv = calloc(count + 3, sizeof(*argv));
 
 	/* With an unreadable configuration the guards stay as they are. */
@@ -112,11 +110,10 @@ int service_guest_guards_update(void)
 		argv[0] = "/bin/sh";
 		argv[1] = GUARD;
 		if (count)
-			guests_list(conf, argv + 2);
+			guests_list(*conf, argv + 2);
 		code = service_child_exec(argv, GUARD_NS) != 0;
 	}
 	free(argv);
-	free(conf);
 	return code;
 }
 

@@ -13,8 +13,8 @@ int service_virtual_domain_exec(const struct service *service, const char *const
 /* Print the findings of ocf:tocsin:guest about this node. */
 void service_guest_validate(struct service *service);
 
-/* These return an exit code. */
-int service_guest_guards_update(void);
+/* These return an exit code. @conf: as in installed_conf_renew() */
+int service_guest_guards_update(struct conf **conf);
 /* The other nodes of a package, or of the cluster if it has no such package yet. */
 int service_guest_peers_print(const char *name);
 

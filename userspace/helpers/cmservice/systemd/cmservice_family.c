@@ -4,6 +4,7 @@
 #include "cmservice_health.h"
 #include "cmservice_output.h"
 
+#include <stdlib.h>
 #include <unistd.h>
 
 static const char *foreign_unit(json_t *units)
@@ -36,6 +37,7 @@ static bool guards_complete(const struct service *service, struct family *family
 			    bool (*good)(const struct service *, const struct family *))
 {
 	json_auto_t *units = json_object();
+	struct conf *conf = NULL;
 	int lock;
 
 	if (good(service, family))
@@ -45,7 +47,8 @@ static bool guards_complete(const struct service *service, struct family *family
 	service_bus_remember(false);
 	service_bus_remember(true);
 	if (!good(service, family))
-		service_guards_update(lock, units);
+		service_guards_update(&conf, lock, units);
+	free(conf);
 	if (lock >= 0)
 		close(lock);
 	service_family_free(family);

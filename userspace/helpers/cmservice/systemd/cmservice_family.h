@@ -72,7 +72,7 @@ void service_guard_masked_add(const char *head, struct family *family);
 /* Is @unit guarded for another package than this one? False if this process has no package. */
 bool service_guard_is_foreign(const char *unit);
 /* Call service_booted_stop() for each unit of this node's failover packages. */
-void service_guards_enforce(void);
+void service_guards_enforce(struct conf **conf);
 
 /* cmservice_former.c. @configured: the units that this node's packages still have */
 /* Return: a new set of @head and its saved members, without those of @configured. */

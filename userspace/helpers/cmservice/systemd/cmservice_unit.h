@@ -55,9 +55,10 @@ int service_guards_generate(const char *directory);
 int service_guards_lock(void);
 /*
  * Have systemd load the guards that the configuration needs. Return: an exit code.
+ * @conf: as in installed_conf_renew()
  * @units: NULL, or a set of units whose files may have changed without a reload
  */
-int service_guards_update(int lock, json_t *units);
+int service_guards_update(struct conf **conf, int lock, json_t *units);
 
 /* cmservice_freeze.c. @members: of a family, or NULL */
 void service_freeze_note(const struct service *service, json_t *members);
