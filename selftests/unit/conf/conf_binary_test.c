@@ -2,6 +2,9 @@
 /* The binary configuration under damage, and at its limits. */
 #include "conf_case.h"
 
+#include <base/base.h>
+#include <installed/installed_conf.h>
+
 static u8 bytes[CONF_BINARY_MAX];
 static struct conf *decoded;
 
@@ -146,6 +149,51 @@ static void test_missing_record_is_default(void **state)
 	case_free(run);
 }
 
+static void test_packages_alone(void **state)
+{
+	struct conf_case *run = good_case("good-placement.case");
+	int end = encode(run);
+	u8 own[4096];
+
+	for (u16 i = run->conf->package_count; i--; ) {
+		int size = conf_encode_package(run->conf, &run->conf->package[i], own, sizeof(own));
+
+		assert_in_range(size, 1, end);
+		end -= size;
+		assert_memory_equal(own, bytes + end, size);
+	}
+	assert_int_equal(conf_encode_package(run->conf, run->conf->package, own, 1), -ENOSPC);
+	case_free(run);
+}
+
+static void test_file_is_decoded_once(void **state)
+{
+	struct conf_case *run = good_case("good-small.case");
+	char path[] = "/tmp/cmclconfig.XXXXXX";
+	size_t length = (size_t)encode(run);
+	struct conf *conf = NULL;
+
+	close(mkstemp(path));
+	base_file_write(path, bytes, length, 0600);
+	assert_int_equal(installed_conf_renew(path, &conf, NULL), 0);
+	conf->cluster.generation = 99;
+	assert_int_equal(installed_conf_renew(path, &conf, NULL), 0);
+	assert_int_equal(conf->cluster.generation, 99);
+
+	run->conf->cluster.generation = 2;
+	base_file_write(path, bytes, (size_t)encode(run), 0600);
+	assert_int_equal(installed_conf_renew(path, &conf, NULL), 0);
+	assert_int_equal(conf->cluster.generation, 2);
+
+	bytes[length - 1] ^= 1;
+	base_file_write(path, bytes, length, 0600);
+	assert_int_equal(installed_conf_renew(path, &conf, NULL), -EINVAL);
+	assert_null(conf);
+	unlink(path);
+	assert_int_equal(installed_conf_renew(path, &conf, NULL), -ENOENT);
+	case_free(run);
+}
+
 static void test_no_room(void **state)
 {
 	struct conf_case *run = good_case("good-small.case");
@@ -244,6 +292,8 @@ int main(void)
 		cmocka_unit_test(test_damage_inside),
 		cmocka_unit_test(test_versions),
 		cmocka_unit_test(test_missing_record_is_default),
+		cmocka_unit_test(test_packages_alone),
+		cmocka_unit_test(test_file_is_decoded_once),
 		cmocka_unit_test(test_no_room),
 		cmocka_unit_test(test_largest),
 		cmocka_unit_test(test_sparse_numbers),

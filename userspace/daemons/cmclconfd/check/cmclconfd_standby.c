@@ -22,8 +22,8 @@
 #include <stdlib.h>
 #include <sys/resource.h>
 #include <bytes/bytes_sum.h>
+#include <conf/conf_binary.h>
 #include <conf/conf_item.h>
-#include <conf/conf_print.h>
 #include <log/spool.h>
 #include <status/reports.h>
 #include <unistd.h>
@@ -39,7 +39,6 @@
 #define FORGET_NS	(3600 * BASE_NS_PER_S)
 /* An agreement of the files is renewed in each turn, and expires if this thread hangs. */
 #define AGREED_TURNS	3
-#define PRINTED_MAX	(2 * CONF_TEXTS_MAX)
 #define NICE		10
 /* It changes with most calls of "systemctl disable", which may also remove an alias. */
 #define ENABLED_UNITS	"/etc/systemd/system/multi-user.target.wants"
@@ -226,9 +225,9 @@ static json_t *files_to_watch(const struct standby *standby, const struct conf_p
 static json_t *plan_update(const struct standby *standby, const struct conf_package *package,
 			   json_t *plan)
 {
-	static char text[PRINTED_MAX];
-	int length = conf_print_package(standby->conf, package, text, sizeof(text));
-	json_int_t definition = (json_int_t)bytes_fnv64(0, text, length < 0 ? 0 : (size_t)length);
+	static u8 data[CONF_BINARY_MAX];
+	int length = conf_encode_package(standby->conf, package, data, sizeof(data));
+	json_int_t definition = (json_int_t)bytes_fnv64(0, data, length < 0 ? 0 : (size_t)length);
 
 	if (length > 0 && definition == base_json_int(plan, "definition") &&
 	    !base_json_flag(plan, "failed"))

@@ -140,6 +140,14 @@ int conf_encode(const struct conf *conf, void *buf, size_t size)
 	return (int)writer.used;
 }
 
+int conf_encode_package(const struct conf *conf, const struct conf_package *package, void *buf,
+			size_t size)
+{
+	struct writer writer = { buf, size, 0 };
+
+	return conf_walk_package(conf, package, write_record, &writer) ?: (int)writer.used;
+}
+
 /* ---- size ---- */
 
 struct size {
