@@ -28,12 +28,12 @@ static unsigned int start(const char *boot, u64 now_s)
 	return count;
 }
 
-static void leave(void)
+static void leave(enum cmcld_left how)
 {
 	struct cmcld_resets resets;
 
 	cmcld_resets_load(&resets, path);
-	resets.left = true;
+	resets.left = how;
 	assert_int_equal(cmcld_resets_save(&resets, path), 0);
 }
 
@@ -41,15 +41,30 @@ static void ends_without_a_leave_count_for_an_hour(void **state)
 {
 	assert_int_equal(start("a", NOW_S), 0);
 	assert_int_equal(start("b", NOW_S + 60), 1);
-	leave();
+	leave(CMCLD_LEFT_IN_ORDER);
 	assert_int_equal(start("c", NOW_S + 120), 1);
 	assert_int_equal(start("d", NOW_S + 180), 2);
 	/* cmcld alone starts again: no boot, no wait. */
 	assert_int_equal(start("d", NOW_S + 190), 0);
 	assert_int_equal(start("e", NOW_S + 240), 3);
 	assert_int_equal(start("f", NOW_S + 3700), 3);
-	leave();
+	leave(CMCLD_LEFT_IN_ORDER);
 	assert_int_equal(start("g", NOW_S + 9000), 0);
+}
+
+static void a_purge_counts_once_like_a_reset(void **state)
+{
+	assert_int_equal(start("g", NOW_S + 20000), 0);
+	leave(CMCLD_LEFT_PURGED);
+	assert_int_equal(start("g", NOW_S + 20010), 1);
+	assert_int_equal(start("h", NOW_S + 20020), 2);
+	leave(CMCLD_LEFT_PURGED);
+	assert_int_equal(start("i", NOW_S + 20030), 3);
+	/* An idle node starts over. */
+	leave(CMCLD_LEFT_IN_ORDER);
+	assert_int_equal(start("i", NOW_S + 20040), 0);
+	leave(CMCLD_LEFT_PURGED);
+	assert_int_equal(start("i", NOW_S + 20050), 4);
 }
 
 static void more_ends_than_are_kept_are_many(void **state)
@@ -113,6 +128,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(ends_without_a_leave_count_for_an_hour),
+		cmocka_unit_test(a_purge_counts_once_like_a_reset),
 		cmocka_unit_test(more_ends_than_are_kept_are_many),
 		cmocka_unit_test(each_further_end_waits_longer),
 		cmocka_unit_test(damaged_files_are_refused),

@@ -462,7 +462,6 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_subnet_destroy(cmcld);
 	cmcld_duplicate_destroy(cmcld);
 	cmcld_isolation_destroy(cmcld);
-	cmcld_purge_destroy(cmcld);
 	cmcld_mode_destroy(cmcld);
 	cmcld_publish_destroy(cmcld);
 	cmcld_storage_destroy(cmcld);
@@ -484,6 +483,7 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_nodes_destroy(cmcld);
 	cmcld_wait_destroy(cmcld);
 	cmcld_join_destroy(cmcld);
+	cmcld_purge_destroy(cmcld);
 	cmcld_member_destroy(cmcld);
 	cmcld_catchup_destroy(cmcld);
 	cmcld_loop_destroy(cmcld->loop);

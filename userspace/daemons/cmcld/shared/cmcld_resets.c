@@ -28,7 +28,7 @@ static int line_take(struct cmcld_resets *resets, char *line)
 	if (base_str_u64(value, 0, UINT64_MAX, &number))
 		return -EINVAL;
 	if (!strcmp(line, "left"))
-		resets->left = number;
+		resets->left = number <= CMCLD_LEFT_PURGED ? number : CMCLD_LEFT_IN_ORDER;
 	else if (!strcmp(line, "down") && resets->count < CMCLD_RESETS_MAX)
 		resets->at_s[resets->count++] = number;
 	else
@@ -65,13 +65,14 @@ static bool recent(u64 at_s, u64 now_s)
 
 unsigned int cmcld_resets_begin(struct cmcld_resets *resets, const char *boot, u64 now_s)
 {
-	bool again = !strcmp(resets->boot, boot);
+	bool purged = resets->left == CMCLD_LEFT_PURGED;
+	bool again = !purged && !strcmp(resets->boot, boot);
 	unsigned int i, count = 0;
 
-	if (!again && *resets->boot && !resets->left)
+	if (purged || (!again && *resets->boot && !resets->left))
 		note(resets, now_s);
 	base_str_print(resets->boot, sizeof(resets->boot), "%s", boot);
-	resets->left = false;
+	resets->left = CMCLD_LEFT_NOT;
 	for (i = 0; i < resets->count; i++)
 		count += recent(resets->at_s[i], now_s);
 	return again ? 0 : count;

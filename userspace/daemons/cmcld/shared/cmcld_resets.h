@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How often this node went down without having left in order, remembered over its boots:
- * whoever goes down again and again joins by itself later each time.  The file is text, a
- * name and a value a line, below the line that names the format:
+ * How often this node went down or purged, remembered over its boots: whoever does so again
+ * and again joins by itself later each time.  The file is text, a name and a value a line,
+ * below the line that names the format:
  *
  *	tocsin-resets 1
  *	boot 3a1c07de-5b0f-4a7e-9d55-0c8f6f0e2b11
@@ -18,15 +18,22 @@
 #define CMCLD_RESETS_MAX	16
 #define CMCLD_BOOT_MAX		36	/* /proc/sys/kernel/random/boot_id */
 
+/* The values of "left". Release 0.6 takes any but 0 for a leave in order. */
+enum cmcld_left {
+	CMCLD_LEFT_NOT,
+	CMCLD_LEFT_IN_ORDER,
+	CMCLD_LEFT_PURGED,
+};
+
 /**
  * struct cmcld_resets - what the file holds
  * @boot: the boot in which cmcld ran last; "": never
- * @left: and left the cluster in order
+ * @left: how it left the cluster
  * @at_s: when cmcld first ran after each unclean end, seconds since 1970, oldest first
  */
 struct cmcld_resets {
 	char boot[CMCLD_BOOT_MAX + 1];
-	bool left;
+	enum cmcld_left left;
 	u8 count;
 	u64 at_s[CMCLD_RESETS_MAX];
 };
@@ -36,8 +43,8 @@ int cmcld_resets_parse(struct cmcld_resets *resets, char *text);
 
 /**
  * cmcld_resets_begin - cmcld runs in this boot: take note of how the one before ended
- * Return: how often this node went down within the last hour; 0 also when cmcld had run in
- * this boot before.
+ * Return: how often this node went down or purged within the last hour; 0 also when cmcld had
+ * run in this boot before, and did not end with a purge.
  */
 unsigned int cmcld_resets_begin(struct cmcld_resets *resets, const char *boot, u64 now_s);
 

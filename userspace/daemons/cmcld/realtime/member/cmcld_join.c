@@ -11,6 +11,7 @@
 #include "cmcld_member.h"
 #include "cmcld_ontime.h"
 #include "cmcld_publish.h"
+#include "cmcld_purge.h"
 #include "cmcld_resets.h"
 
 #define BOOT_ID		"/proc/sys/kernel/random/boot_id"
@@ -112,7 +113,7 @@ void cmcld_join_now(struct cmcld *cmcld)
 
 	if (!join->begun && join->not_before_ns > base_clock_ns())
 		cmcld_log(LOG_NOTICE, "An administrator lets this node skip its rejoin delay (it "
-			  "went down %u times)", join->downs);
+			  "was excluded or went down %u times)", join->downs);
 	join->not_before_ns = 0;
 	cmcld_publish_mark(cmcld);
 }
@@ -151,8 +152,8 @@ bool cmcld_join_waits(const struct cmcld *cmcld, struct cmcld_wait *wait)
 	}
 	wait->until_ns = join->not_before_ns;
 	base_str_print(wait->what, sizeof(wait->what), "the end of the rejoin delay: this node "
-		       "went down %u times within an hour; see cmcrash, and the journal of its "
-		       "previous boots", join->downs);
+		       "was excluded or went down %u times within an hour; see cmwhy --list",
+		       join->downs);
 	base_str_print(wait->remedy, sizeof(wait->remedy), "to let it join now: cmrunnode %s",
 		       cmcld_node_name(cmcld, cmcld->self));
 	return true;
@@ -178,7 +179,11 @@ void cmcld_join_destroy(struct cmcld *cmcld)
 	if (!join)
 		return;
 	if (join->path && cmcld_member_left(cmcld)) {
-		join->resets.left = true;
+		/* An administrator may have removed the file, to clear the count. */
+		cmcld_resets_load(&join->resets, join->path);
+		boot_id(join->resets.boot);
+		join->resets.left = cmcld_purge_begun(cmcld) ? CMCLD_LEFT_PURGED :
+							       CMCLD_LEFT_IN_ORDER;
 		save(join);
 	}
 	free(join);

@@ -15,7 +15,7 @@ int cmcld_join_create(struct cmcld *cmcld);
 void cmcld_join_remember(struct cmcld *cmcld, const char *resets);
 /* In the real-time thread, at its start. */
 void cmcld_join_start(struct cmcld *cmcld);
-/* When the real-time thread has ended; before the membership is destroyed. */
+/* When the real-time thread has ended; before the membership and the purge are destroyed. */
 void cmcld_join_destroy(struct cmcld *cmcld);
 
 /* An administrator wants this node in the cluster: it waits for nothing but the time. */
