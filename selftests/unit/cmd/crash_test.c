@@ -5,6 +5,7 @@
  */
 #include "crash_made.h"
 #include "crash_said.h"
+#include "core_isolation.h"
 
 #include <errno.h>
 
@@ -160,6 +161,22 @@ static void names_the_process_that_attached(void **state)
 	expect_report("  process 300 disarmed the safety timer\n");
 	header()->verdict.code = CORE_VERDICT_SAFETY_LEASE;
 	expect_report("TOC: the safety lease ran out: cmcld (process 288) did not renew it");
+}
+
+static void tells_a_purge_that_has_not_ended(void **state)
+{
+	struct recorder_entry *entry;
+
+	fill_recorder();
+	header()->verdict.code = CORE_VERDICT_PURGE;
+	header()->isolation = CORE_ISOLATION_PURGING;
+	entry = add_entry(3, RECORDER_EVENT, 10 * CORE_NS_PER_S, 0);
+	entry->arg[0] = CORE_EVENT_ISOLATION;
+	entry->path = CORE_ISOLATION_PURGING;
+	add_entry(4, RECORDER_DISARM, 10 * CORE_NS_PER_S, 1)->arg[3] = (u64)-EINPROGRESS;
+	expect_report("TOC: this node was excluded, and its packages did not end within 30 s");
+	expect_report("  excluded: the packages must end behind the shut gates\n");
+	expect_report(" gave up the membership, to purge\n");
 }
 
 static void tells_of_the_configuration_in_words(void **state)
@@ -522,6 +539,7 @@ int main(void)
 		cmocka_unit_test_teardown(shows_all_events_when_asked_to, remove_dump),
 		cmocka_unit_test_teardown(says_that_the_state_was_being_written, remove_dump),
 		cmocka_unit_test_teardown(passes_over_a_copy_elsewhere, remove_dump),
+		cmocka_unit_test_teardown(tells_a_purge_that_has_not_ended, remove_dump),
 		cmocka_unit_test_teardown(leaves_torn_entries_out, remove_dump),
 		cmocka_unit_test_teardown(refuses_dumps_that_do_not_hold_it, remove_dump),
 		cmocka_unit_test_teardown(uses_what_a_cut_dump_holds, remove_dump),

@@ -144,15 +144,20 @@ static void none_print(const struct crash_record *record, char *text, size_t siz
 {
 	u64 ago_ns;
 	const char *lease = crash_lease_ended(record, &ago_ns);
+	bool purging = record->header->isolation == CORE_ISOLATION_PURGING;
+	bool isolated = record->header->isolation >= CORE_ISOLATION_SHUT &&
+			record->safety_ns >= record->now_ns;
 
 	if (record->live && !record->header->armed)
 		snprintf(text, size, "the safety timer is not armed");
-	else if (record->header->isolation >= CORE_ISOLATION_SHUT &&
-		 record->safety_ns >= record->now_ns)
-		snprintf(text, size, "%s", record->live ?
-			 "this node is isolated, and waits for a quorum" :
-			 "not by the safety timer: this node was isolated, and waited for a "
-			 "quorum; look at the kernel's own messages in the dump");
+	else if (isolated && record->live)
+		snprintf(text, size, "this node is %s", purging ?
+			 "excluded, and ends its packages" : "isolated, and waits for a quorum");
+	else if (isolated)
+		snprintf(text, size, "not by the safety timer: this node was %s; look at the "
+			 "kernel's own messages in the dump", purging ?
+			 "excluded, and was ending its packages" :
+			 "isolated, and waited for a quorum");
 	else if (record->live && lease)
 		snprintf(text, size, "the safety timer is armed, and the %s lease has expired",
 			 lease);
@@ -211,6 +216,10 @@ void crash_verdict_print(const struct crash_record *record, char *text, size_t s
 		snprintf(text, size, "this node was isolated, and the quorum did not return within "
 			 "ISOLATION_TIMEOUT");
 		break;
+	case CORE_VERDICT_PURGE:
+		snprintf(text, size, "this node was excluded, and its packages did not end within "
+			 "%.0f s", ms(CORE_PURGE_NS) / 1000);
+		break;
 	case CORE_VERDICT_REQUESTED:
 		snprintf(text, size, "cmcld requested it: %s", reason);
 		break;
@@ -225,6 +234,8 @@ static void print_isolation(const struct recorder_entry *entry, char *text, size
 		snprintf(text, size, "the isolation has ended after %.0f ms", ms(entry->arg[1]));
 	else if (entry->path == CORE_ISOLATION_CLOSING)
 		snprintf(text, size, "no quorum: the gates must close");
+	else if (entry->path == CORE_ISOLATION_PURGING)
+		snprintf(text, size, "excluded: the packages must end behind the shut gates");
 	else
 		snprintf(text, size, "isolated: %s", entry->path == CORE_ISOLATION_SHUT ?
 			 "the gates are shut" : "this node runs nothing, and waits");
@@ -362,7 +373,10 @@ static void print_control(const struct crash_record *record,
 		print_renewal(entry, text, size);
 		break;
 	case RECORDER_DISARM:
-		snprintf(text, size, "%s disarmed the safety timer%s", process, end);
+		if (entry->arg[3] == (u64)-EINPROGRESS)
+			snprintf(text, size, "%s gave up the membership, to purge", process);
+		else
+			snprintf(text, size, "%s disarmed the safety timer%s", process, end);
 		break;
 	case RECORDER_DETACH:
 		snprintf(text, size, "%s exited without disarming", process);
