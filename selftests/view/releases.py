@@ -47,8 +47,10 @@ def whole_status():
     """-f json is the whole status, whatever the other options"""
     with Mock(cluster()) as node:
         for options in ((), ("-v",), ("-p", "web"), ("-n", "n2"), ("-l", "node")):
-            assert json.loads(node.run("-f", "json", *options)) == \
-                dict(cluster(), problems=[]), options
+            wanted = dict(cluster(), problems=[])
+            for member in wanted["nodes"] if "-v" in options else ():
+                member.update(silence_cost="reset", silence_why="ISOLATION_TIMEOUT is 0")
+            assert json.loads(node.run("-f", "json", *options)) == wanted, options
 
 
 TESTS = [last_release, whole_status]

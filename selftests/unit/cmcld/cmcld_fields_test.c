@@ -103,7 +103,9 @@ static void nodes_fill(struct cmcld_snapshot *snapshot)
 	snapshot->node[0].no_session = 2;
 	snapshot->node[1].connected = true;
 	snapshot->stuck = true;
-	snapshot->isolated = (struct cmcld_isolated){ .obstacle = "why", .doubtful_adapter = "e" };
+	snapshot->isolated = (struct cmcld_isolated){
+		.obstacle = "why", .purge_obstacle = "why", .doubtful_adapter = "e",
+	};
 	base_str_print(snapshot->node[1].disk_fault, sizeof(snapshot->node[1].disk_fault), "why");
 	base_str_print(snapshot->node[1].duplicate, NEIGHBOUR_MAC_TEXT, "02:00:00:00:00:01");
 	snapshot->node[1].standby = true;
@@ -302,6 +304,8 @@ static json_t *document(struct conf *conf, bool full)
 	json_object_set_new(status, "problems", problem_list(status, NULL));
 	json_array_foreach(json_object_get(status, "nodes"), at, node)
 		json_object_update_new(node, reports_versions(reports, node));
+	json_object_update_new(json_array_get(json_object_get(status, "nodes"), 0),
+			       reports_silence(reports, status, "n1"));
 	json_array_foreach(json_object_get(status, "packages"), at, node)
 		json_object_set_new(node, "drill", incident_drill_summary(drill, ""));
 	free(paths);

@@ -94,6 +94,9 @@ static void print_node(FILE *out, const json_t *status, const json_t *node,
 			view_text(node, "installed_version"));
 	else if (ours && json_object_get(node, "version"))
 		fprintf(out, "    Version: %s\n", view_text(node, "version"));
+	if (ours && json_object_get(node, "silence_cost"))
+		fprintf(out, "    Cost of a long silence: %s (%s)\n",
+			view_text(node, "silence_cost"), view_text(node, "silence_why"));
 	print_quorum_server(out, status, node, ours);
 	print_lock_lun(out, status, node, ours);
 	view_lan_print(out, node);

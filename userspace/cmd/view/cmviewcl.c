@@ -204,8 +204,12 @@ static void judge(const struct view *view, json_t *status)
 
 	json_object_set_new(status, "problems", problem_list(own, reports));
 	problem_frozen_mark(json_object_get(status, "problems"), status);
-	json_array_foreach(json_object_get(status, "nodes"), at, node)
+	json_array_foreach(json_object_get(status, "nodes"), at, node) {
 		json_object_update_new(node, reports_versions(reports, node));
+		if (view->filter.verbose)
+			json_object_update_new(node, reports_silence(reports, status,
+								     view_text(node, "name")));
+	}
 	if (view->filter.verbose && !reports_get(reports, cluster_self(), REPORTS_UNANSWERED))
 		view_drills_add(status);
 	if (view->filter.verbose && view->format != CMD_FORMAT_JSON)

@@ -215,6 +215,12 @@ bool problem_find_isolation(const struct problem_search *search)
 	const json_t *own = json_object_get(search->status, "isolation");
 	char why[120];
 
+	if (base_json_flag(json_object_get(search->own, "isolation"), "purging")) {
+		problem_add(search, "cluster_isolated", .node = base_json_text(search->own, "self"),
+			    .text = "{node} is excluded, and ends its packages",
+			    .remedy = "Wait: it then joins again, or is reset if that fails.");
+		return true;
+	}
 	if (!base_json_flag(own, "isolated"))
 		return false;
 	base_str_print(why, sizeof(why), "%s in %.0f s", base_json_is(own, "mode", "idle") ?

@@ -31,7 +31,7 @@ static void find_state(const struct problem_search *search, const json_t *node)
 			    .remedy = !json_object_get(node, "disk_fault") ? NULL :
 				      "Repair its disk. If it does not join then, start it.",
 			    .why = !base_json_flag(node, "safe_waiting") ? NULL :
-				   "its packages move as soon as it is certain to have reset");
+				   "its packages move once they are certain to have stopped");
 	else if (base_json_is(node, "state", "halted"))
 		problem_add(search, "node_halted", name);
 	else if (base_json_is(node, "state", "joining") || base_json_is(node, "state", "reforming"))

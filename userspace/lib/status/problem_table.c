@@ -39,7 +39,8 @@ const struct problem_row problem_table[] = {
 	  "{node} has no quorum, and is isolated",
 	  "Repair the heartbeat networks. Other nodes may have taken the packages over; see "
 	  "no-answer.rst. If they are powered off, see --powered-off in lost-site.rst.", "",
-	  "The node that answers waits for a quorum, and serves no client meanwhile." },
+	  "The node that answers waits for a quorum, or ends its packages after its exclusion. It "
+	  "serves no client meanwhile." },
 	{ "quorum_returned", PROBLEM_NOTICE, "cluster", TAKEOVER_UNAFFECTED, 0,
 	  "Cluster {object} has waited for its quorum, and goes on",
 	  "Find out why all heartbeat networks failed together.", "cmwhy",
@@ -106,7 +107,7 @@ const struct problem_row problem_table[] = {
 	{ "node_failed", PROBLEM_WARNING, "node", TAKEOVER_WEAKENED, PROBLEM_LASTING,
 	  "{object} is down",
 	  "Check its power, console and network; cmwhy tells what happened. If it does not join "
-	  "after its boot, start it.", "cmrunnode {object}",
+	  "by itself, start it.", "cmrunnode {object}",
 	  "The node was lost without being halted. A package that found no other node is a "
 	  "problem of its own." },
 	{ "fence_blocked", PROBLEM_CRITICAL, "node", TAKEOVER_STALLED, PROBLEM_LASTING,

@@ -60,6 +60,9 @@ json_t *reports_member(const json_t *reports, const json_t *status);
 /* Return: a new object with "version" and "installed_version" of a status's @node, if known. */
 json_t *reports_versions(const json_t *reports, const json_t *node);
 
+/* Return: a new object with "silence_cost" and "silence_why" of the member @name, or NULL. */
+json_t *reports_silence(const json_t *reports, const json_t *status, const char *name);
+
 /* Has every node of @status reported that its cmcld does not run? */
 bool reports_all_halted(const json_t *reports, const json_t *status);
 

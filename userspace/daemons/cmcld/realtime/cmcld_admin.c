@@ -543,7 +543,8 @@ void cmcld_admin_request(struct cmcld *cmcld, const struct cmcld_request *reques
 	if (!entry)
 		finish(cmcld, &none, EBUSY, "%d requests are under way; try again when one "
 		       "has ended", REQUESTS_MAX);
-	else if (cmcld_member_left(cmcld) && request->op != CMCLD_OP_LEAVE)
+	else if ((cmcld_member_left(cmcld) || cmcld_member_phase(cmcld) == MEMBER_PHASE_EVICTED) &&
+		 request->op != CMCLD_OP_LEAVE)
 		refuse_starting_over(cmcld, entry);
 	else if (cmcld_detach_request(cmcld, request) || cmcld_restarts_request(cmcld, request))
 		return;

@@ -81,12 +81,12 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 	snapshot->refusal = cmcld->refusal;
 	if (view)
 		snapshot->view = *view;
+	cmcld_isolation_snapshot(cmcld, snapshot);
 	cmcld_nodes_snapshot(cmcld, snapshot);
 	cmcld_power_snapshot(cmcld, snapshot);
 	cmcld_conflict_snapshot(cmcld, snapshot);
 	cmcld_outage_snapshot(cmcld, snapshot);
 	cmcld_health_snapshot(cmcld, snapshot);
-	cmcld_isolation_snapshot(cmcld, snapshot);
 	cmcld_duplicate_snapshot(cmcld, snapshot);
 	cmcld_subnet_snapshot(cmcld, snapshot);
 	cmcld_address_snapshot(cmcld, &snapshot->addresses);

@@ -69,9 +69,12 @@ static bool tie_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_STA
 static const char *stall_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_STALL_TEXT])
 {
 	if (snapshot->isolated.now) {
-		base_str_print(text, CMCLD_STALL_TEXT, "%s has no quorum, and is isolated",
+		bool purging = snapshot->isolated.purging;
+
+		base_str_print(text, CMCLD_STALL_TEXT, purging ? "%s is excluded, and ends its "
+			       "packages" : "%s has no quorum, and is isolated",
 			       conf_node_by_id(snapshot->conf, snapshot->self)->name);
-		return "Repair the heartbeat networks";
+		return purging ? "Wait until it has joined again" : "Repair the heartbeat networks";
 	}
 	if (loss_print(snapshot, snapshot->view.coordinator, 0, text))
 		return OPEN_PORT;

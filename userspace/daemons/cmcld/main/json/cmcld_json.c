@@ -510,16 +510,21 @@ static json_t *isolation_json(const struct cmcld_snapshot *snapshot)
 	const struct cmcld_isolated *own = &snapshot->isolated;
 	u64 timeout_ns = snapshot->conf->cluster.isolation_timeout_ns;
 	s64 left_ns = (s64)(own->kernel.lease_ns + own->kernel.timeout_ns - snapshot->t_ns);
+	bool waits = own->now && !own->purging && left_ns > 0;
 
 	if (!timeout_ns && !own->now)
 		return NULL;
-	return utf8_pack("{s:I, s:s, s:s*, s:s*, s:b, s:I, s:I, s:I, s:I, s:I, s:I}",
+	return utf8_pack("{s:I, s:s, s:s*, s:b, s:s*, s:s*, s:b, s:b, s:I, s:I, s:I, s:I, s:I,"
+			 " s:I}",
 			 "timeout_ns", (json_int_t)timeout_ns,
-			 "mode", core_mode_name(own->kernel.mode),
+			 "mode", cmcld_isolated_mode(own),
 			 "obstacle", *own->obstacle ? own->obstacle : NULL,
+			 "can_purge", own->kernel.mode == CORE_MODE_PURGE &&
+				      !*own->purge_obstacle && !core_view_by_power(&snapshot->view),
+			 "purge_obstacle", *own->purge_obstacle ? own->purge_obstacle : NULL,
 			 "doubtful_adapter", *own->doubtful_adapter ? own->doubtful_adapter : NULL,
-			 "isolated", (int)own->now,
-			 "remaining_ns", (json_int_t)(own->now && left_ns > 0 ? left_ns : 0),
+			 "isolated", (int)own->now, "purging", (int)own->purging,
+			 "remaining_ns", (json_int_t)(waits ? left_ns : 0),
 			 "outages", (json_int_t)own->count, "total_ns", (json_int_t)own->total_ns,
 			 "last_ns", (json_int_t)own->last_ns, "ended_ns", (json_int_t)own->ended_ns,
 			 "epoch", (json_int_t)own->epoch);

@@ -16,7 +16,6 @@
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "cmcld_purge.h"
-#include "names.h"
 
 /* The state is read and not taken from events, which may be lost. */
 #define LOOK_NS		(500 * BASE_NS_PER_MS)
@@ -46,7 +45,7 @@ static void lease_ended(struct cmcld *cmcld)
 	cmcld_log(LOG_ERR, "This node has no quorum, and waits up to %" PRIu64 " s for it. %s",
 		  (u64)(shown->kernel.timeout_ns / BASE_NS_PER_S), cmcld_mode_idle(cmcld) ?
 		  "It runs nothing." : "Its packages are frozen behind shut gates.");
-	cmcld_event("isolated", "mode=%s timeout_ns=%" PRIu64, core_mode_name(shown->kernel.mode),
+	cmcld_event("isolated", "mode=%s timeout_ns=%" PRIu64, cmcld_isolated_mode(shown),
 		    shown->kernel.timeout_ns);
 	cmcld_publish_mark(cmcld);
 }
@@ -196,6 +195,8 @@ void cmcld_isolation_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *
 		return;
 	snapshot->isolated = cmcld->isolation->shown;
 	cmcld_mode_snapshot(cmcld, &snapshot->isolated);
+	snapshot->isolated.purging = cmcld_purge_begun(cmcld);
+	snapshot->isolated.now |= snapshot->isolated.purging;
 	snapshot->isolated.regroups = !snapshot->isolated.now &&
 				      member_quorum_lost(cmcld_member_library(cmcld));
 	snapshot->stalled |= snapshot->isolated.now;

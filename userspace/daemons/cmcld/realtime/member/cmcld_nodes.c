@@ -182,7 +182,7 @@ static void log_left(struct cmcld *cmcld, const struct core_view *view,
 			  name, (u64)(left->remaining_ns / BASE_NS_PER_MS));
 	else
 		cmcld_log(LOG_WARNING, "Node %s is excluded. Its packages start elsewhere "
-			  "in %" PRIu64 " ms: by then it is off, or its kernel has reset it.",
+			  "in %" PRIu64 " ms: by then it is off, isolated or reset.",
 			  name, (u64)(left->remaining_ns / BASE_NS_PER_MS));
 }
 
@@ -479,6 +479,8 @@ static enum cmcld_node_state state_of(const struct cmcld_snapshot *snapshot,
 
 	if (core_view_find(&snapshot->view, id) >= 0)
 		return self || heard ? CMCLD_NODE_RUNNING : CMCLD_NODE_REFORMING;
+	if (snapshot->isolated.purging)
+		return self ? CMCLD_NODE_FAILED : CMCLD_NODE_UNKNOWN;
 	if (self)
 		return snapshot->phase == CMCLD_LEFT ? CMCLD_NODE_HALTED :
 						       CMCLD_NODE_JOINING;

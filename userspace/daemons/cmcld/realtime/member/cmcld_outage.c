@@ -254,7 +254,7 @@ void cmcld_outage_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *sna
 	const struct conf_cluster *cluster = &cmcld->conf->cluster;
 	u64 lost = snapshot->view.epoch ? lost_by(cmcld, snapshot->view.coordinator) : 0;
 
-	snapshot->stalled = cmcld->outage->withdraws;
+	snapshot->stalled |= cmcld->outage->withdraws;
 	snapshot->solo = cmcld->outage->solo;
 	for (u16 i = 0; i < cluster->node_count; i++) {
 		snapshot->node[i].no_session = cmcld->outage->lost[i];
