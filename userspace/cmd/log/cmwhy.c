@@ -67,7 +67,7 @@ static bool add_dump(json_t *nodes, const json_t *story)
 	double begin = (double)json_integer_value(json_object_get(story, "begin_us")) / 1e6;
 	json_t *node = lost ? base_json_named(nodes, lost) : NULL, *crash;
 
-	if (!node || json_object_get(node, "error") || geteuid())
+	if (!node || json_object_get(node, "error") || geteuid() || base_json_flag(story, "purged"))
 		return false;
 	cmd_progress("looking for a crash dump on %s", lost);
 	crash = cluster_answer(lost, "cmclconfd", "crash",

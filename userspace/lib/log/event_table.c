@@ -80,14 +80,15 @@ static const struct event_kind event_kinds[] = {
 	  "votes, members",
 	  "@TOCSIN_NODE@ cannot form a cluster: @TOCSIN_VOTES@ of @TOCSIN_MEMBERS@ members "
 	  "agree",
-	  "This node has no quorum. Its kernel resets it when its lease expires.",
+	  "This node has no quorum. Its kernel isolates or resets it when its lease expires.",
 	  "Check the network between the nodes: cables and switches. Run cmviewcl -v on a node of "
 	  "the other side.", NULL },
 	{ "evicted", "97977c0fddc649ccb06a19697425ade0", LOG_CRIT,
 	  "peer, epoch",
 	  "@TOCSIN_NODE@ was evicted: node @TOCSIN_PEER@ reports a membership without it",
 	  "The other nodes received no heartbeats from this node for too long and formed a "
-	  "membership without it, although it was still running. It resets itself.",
+	  "membership without it, although it was still running. It resets itself, unless it "
+	  "runs nothing or can end its packages (purge-begin).",
 	  "Look for a network failure, an overloaded host or a paused virtual machine.", NULL },
 	{ "split-brain", "cc32ffca6c3948d2a4cfa0f5e7eff46d", LOG_CRIT,
 	  "peer, incarnation, epoch",
@@ -122,7 +123,7 @@ static const struct event_kind event_kinds[] = {
 	  "Find out why all heartbeat networks failed together.", NULL },
 	{ "lease-at-risk", "59fba983e3484116822e988878fc0f96", LOG_CRIT,
 	  "lease, left_ns",
-	  "@TOCSIN_NODE@ is about to be reset: its @TOCSIN_LEASE@ lease expires in "
+	  "@TOCSIN_NODE@ is about to be isolated or reset: its @TOCSIN_LEASE@ lease expires in "
 	  "@TOCSIN_LEFT_NS@ ns",
 	  "Three quarters of the lease have passed. The key lease is quorum (no majority "
 	  "acknowledges this node's heartbeats) or safety (cmcld got no CPU time). The kernel "
@@ -152,8 +153,8 @@ static const struct event_kind event_kinds[] = {
 	{ "disarmed", "c9a92bae9ac84c13ac8ffa49eefb5f6f", LOG_INFO,
 	  "result",
 	  "The safety timer of @TOCSIN_NODE@ is disarmed",
-	  "The node has left the cluster cleanly. The key result is 0, or a negative error number.",
-	  "", NULL },
+	  "The node has left the cluster, or has ended its packages after an exclusion. The key "
+	  "result is 0, or a negative error number.", "", NULL },
 	{ "view-installed", "e3294c404bfd4f07aa40b2863855fc3c", LOG_INFO,
 	  "epoch, hash, coordinator, members",
 	  "New cluster membership: @TOCSIN_MEMBERS@",
@@ -169,11 +170,11 @@ static const struct event_kind event_kinds[] = {
 	  "A membership of node @TOCSIN_PEER@ has ended",
 	  "That node has left or failed. The key clean is 1 if it left cleanly. Otherwise its "
 	  "packages start elsewhere only after the takeover wait (the key wait_ns): by then its "
-	  "own kernel has reset it. The key asked is 1 if the node had announced that it would "
-	  "leave. The key back is 1 if the node is a member again: the event is then about its "
-	  "earlier incarnation. The key tie is 1 if the two members relied on power to break a "
-	  "tie: that node may then have run its packages until it was switched off.",
-	  "Run cmwhy to see what happened to the node. It rejoins after it has booted.", NULL },
+	  "own kernel has isolated or reset it. The key asked is 1 if the node had announced that "
+	  "it would leave. The key back is 1 if the node is a member again: the event is then "
+	  "about its earlier incarnation. The key tie is 1 if the two members relied on power to "
+	  "break a tie: that node may then have run its packages until it was switched off.",
+	  "Run cmwhy to see what happened to the node. It rejoins by itself.", NULL },
 	{ "fence-begin", "eb14c70690dd439c86d75bad8dc04f64", LOG_WARNING,
 	  "peer, incarnation, tie",
 	  "@TOCSIN_NODE@ begins to switch node @TOCSIN_PEER@ off",
@@ -210,8 +211,8 @@ static const struct event_kind event_kinds[] = {
 	{ "node-safe", "78ebcd6768854e0ab2eab347086c0928", LOG_INFO,
 	  "peer, incarnation",
 	  "The takeover wait for node @TOCSIN_PEER@ is over",
-	  "That node is down, or its own kernel has reset it by now. Its packages can start "
-	  "elsewhere, except those that a package-wait event names.", "", NULL },
+	  "That node is down, or its own kernel has isolated or reset it by now. Its packages can "
+	  "start elsewhere, except those that a package-wait event names.", "", NULL },
 	{ "package-wait", "bb020a5f4a7c49e597a76ab232ffb7fb", LOG_INFO,
 	  "package, peer, wait_ns, why",
 	  "Package @TOCSIN_PACKAGE@ needs the full takeover wait",
@@ -224,9 +225,11 @@ static const struct event_kind event_kinds[] = {
 	  "shutdown. The key is 0 if cmcld restarts on purpose, in order to join the cluster "
 	  "again.", "", NULL },
 	{ "toc-request", "77dbaa2856154b3e95cc00dbaea1107c", LOG_CRIT,
-	  "why",
+	  "why, text",
 	  "@TOCSIN_NODE@ resets itself now: @TOCSIN_WHY@",
-	  "A package with fail-fast has failed, or the membership protocol requires the reset.",
+	  "A package with fail-fast has failed, or the membership protocol requires the reset. If "
+	  "the key why is purge-failed, the key text says what has kept the excluded node from "
+	  "ending its packages.",
 	  "Run cmcrash on the crash dump. crash-dumps.rst explains its report.", NULL },
 	{ "watchdog-has-reset", "d336249494664ce383fe4293fa773767", LOG_INFO,
 	  "device",

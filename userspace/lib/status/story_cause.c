@@ -15,6 +15,8 @@
 #define BEFORE_US	(30 * SECOND_US)
 /* A dump is written while the node is down, and found when it is up again. */
 #define DUMP_US		(3600 * SECOND_US)
+/* A node may wait behind its gates for an hour before it purges. */
+#define PURGE_US	(3700 * SECOND_US)
 /* A node that is only slow to learn of its exclusion has no story of its own. */
 #define ALIVE_US	(SECOND_US / 4)
 
@@ -29,16 +31,22 @@ static s64 next_life_us(const struct story_case *c)
 	return start ? start->at_us : story_sane(INT64_MAX);
 }
 
-static const struct story_event *own(const struct story_case *c, const char *what)
+static const struct story_event *own_until(const struct story_case *c, const char *what,
+					   s64 until_us)
 {
 	s64 around_us = c->broken_us != STORY_UNKNOWN ? c->broken_us : c->agreed_us;
 	const struct story_event *start = story_newest(c->events, "takes-part", "node", c->lost,
 						       around_us - BEFORE_US, around_us);
 	const struct story_event *event = story_first(c->events, what, "node", c->lost,
 						      start ? start->at_us : around_us - BEFORE_US,
-						      c->agreed_us + BEFORE_US);
+						      until_us);
 
 	return event && event->at_us < next_life_us(c) ? event : NULL;
+}
+
+static const struct story_event *own(const struct story_case *c, const char *what)
+{
+	return own_until(c, what, c->agreed_us + BEFORE_US);
 }
 
 /* Without a quorum the others cannot exclude a node, so it may be back before they do. */
@@ -88,6 +96,34 @@ static const struct story_event *disk_fault(const struct story_case *c)
 			   c->agreed_us);
 }
 
+/* Tells how the lost node has ended its packages, if it has tried to. Return: whether it has. */
+static bool say_purge(struct story_case *c)
+{
+	s64 until_us = c->agreed_us + (restarted_early(c) ? 0 : PURGE_US);
+	const struct story_event *begin = own_until(c, "purge-begin", until_us);
+	const struct story_event *end = own_until(c, "purge-end", until_us);
+	const struct story_event *toc = own_until(c, "toc-request", until_us);
+	char span[24];
+
+	if (toc && story_has(toc, "why", "purge-failed")) {
+		story_say(c, "seen", "%s reset itself: it was excluded, and %s.", c->lost,
+			  story_field(toc, "text"));
+		return true;
+	}
+	if (!begin)
+		return false;
+	story_say(c, "seen", "%s began to end its packages behind shut gates: %s.", c->lost,
+		  story_field(begin, "why"));
+	if (!end)
+		return true;
+	story_say(c, "answer", "%s was cut off and excluded. It ended its packages in %s, %s.",
+		  c->lost, story_span(story_number(end, "took_ns") / 1000, span),
+		  story_first(c->events, "view-installed", "node", c->lost, end->at_us, INT64_MAX) ?
+		  "without a reset, and joined again" : "and was not reset");
+	json_object_set_new(c->story, "purged", json_true());
+	return true;
+}
+
 static bool say_own_words(struct story_case *c)
 {
 	const struct story_event *toc = own(c, "toc-request"), *risk = own(c, "lease-at-risk");
@@ -98,7 +134,7 @@ static bool say_own_words(struct story_case *c)
 	if (disk)
 		story_say(c, "seen", "%s reported that it could not write to /var/lib/tocsin.",
 			  c->lost);
-	if (toc)
+	if (toc && !story_has(toc, "why", "purge-failed"))
 		story_say(c, "seen", "%s reset itself: %s.", c->lost, story_field(toc, "why"));
 	if (out)
 		story_say(c, "seen", "%s was still running when the other nodes evicted it; it "
@@ -218,12 +254,11 @@ static bool say_others(struct story_case *c)
 	return gasp;
 }
 
+/* Only its own journal tells a boot from a purge. */
 static bool booted_since(const struct story_case *c)
 {
 	return restarted_early(c) ||
-	       story_first(c->events, "takes-part", "node", c->lost, c->agreed_us, INT64_MAX) ||
-	       story_first(c->events, "peer-heard", "peer", c->lost, c->agreed_us + ALIVE_US,
-			   INT64_MAX);
+	       story_first(c->events, "takes-part", "node", c->lost, c->agreed_us, INT64_MAX);
 }
 
 static void guess_lost(struct story_case *c, bool gasp, bool alive)
@@ -301,11 +336,11 @@ static void lost_cause(struct story_case *c)
 	const struct story_event *dog = story_first(c->events, "watchdog-has-reset", "node",
 						    c->lost, c->agreed_us,
 						    next_life_us(c) + SECOND_US);
-	bool gasp = say_others(c), own_words = say_own_words(c), dump = say_crash(c);
-	bool deliberate = say_deliberate(c), switched = story_fence_say(c);
+	bool gasp = say_others(c), own_words = say_own_words(c), purge = say_purge(c);
+	bool dump = say_crash(c), deliberate = say_deliberate(c), switched = story_fence_say(c);
 	char span[24];
 
-	if (alive && !disk_fault(c))
+	if (alive && !purge && !disk_fault(c))
 		story_say(c, "seen", "%s still wrote to its journal %s after the other nodes had "
 			  "evicted it.", c->lost, story_span(alive->at_us - c->agreed_us, span));
 	if (restarted_early(c))
@@ -314,7 +349,7 @@ static void lost_cause(struct story_case *c)
 	if (dog)
 		story_say(c, "seen", "The hardware watchdog reset %s: its kernel had stopped.",
 			  c->lost);
-	if (own_words || dump || dog || deliberate)
+	if (own_words || purge || dump || dog || deliberate)
 		return;
 	if (switched && !alive)
 		guess_switched(c);

@@ -154,11 +154,16 @@ static void lost_node(struct story_case *c, const char *lost,
 	const json_t *node = base_json_named(json_object_get(c->status, "nodes"), lost);
 	const char *file = base_json_text(json_object_get(c->story, "dump"), "file");
 	bool back = is_known(c) && is_member(c, lost);
+	bool away = is_known(c) && node && !back && !base_json_is(node, "state", "halted");
+	bool purged = base_json_flag(c->story, "purged");
 	char command[TEXT_MAX];
 
-	if (is_known(c) && node && !back && !base_json_is(node, "state", "halted"))
-		story_todo(c, NULL, "Check the console of %s%s. When it has booted it rejoins "
-			   "automatically.", lost,
+	if (purged)
+		story_todo(c, "ip -s link", "On %s: find out why its heartbeat networks failed.%s",
+			   lost, away ? " cmviewcl there says why it has not joined." : "");
+	else if (away)
+		story_todo(c, NULL, "Check the console of %s%s. When it has booted, or its network "
+			   "is back, it rejoins automatically.", lost,
 			   story_fence_left_off(c) ? ", and switch it on if it stays off" : "");
 	if (back && c->lost && is_up(story_live(c)) && story_holds(c) &&
 	    strcmp(story_to(c), lost) && question->may_move &&
@@ -170,7 +175,7 @@ static void lost_node(struct story_case *c, const char *lost,
 	if (*file) {
 		snprintf(command, sizeof(command), "cmcrash %s", file);
 		story_todo(c, command, "On %s: shows the full report of why it went down.", lost);
-	} else if (back && !story_fence_was_off(c)) {
+	} else if (back && !purged && !story_fence_was_off(c)) {
 		story_todo(c, "ls -t /var/crash/*", "On %s: look for a crash dump from that time; "
 			   "cmcrash reads it.", lost);
 	}
@@ -298,10 +303,14 @@ static void where_to_look(struct story_case *c)
 void story_now(struct story_case *c, const struct story_question *question)
 {
 	const json_t *package = package_named(c, c->package);
+	bool purging = base_json_flag(json_object_get(c->status, "isolation"), "purging");
 
 	json_object_set_new(c->story, "current", json_null());
 	if (is_known(c))
 		say_members(c);
+	else if (purging)
+		story_say(c, "now", "%s is excluded, and ends its packages. It then joins again.",
+			  base_json_text(c->status, "self"));
 	else if (is_isolated(c))
 		story_say(c, "now", "%s has no quorum, and does not know what the other nodes have "
 			  "done since.", base_json_text(c->status, "self"));
@@ -310,7 +319,7 @@ void story_now(struct story_case *c, const struct story_question *question)
 	if (is_isolated(c) && problem_server_declines(c->status))
 		story_todo(c, "cmviewcl -v", "Repair the quorum server, which answers but cannot "
 			   "break the tie.");
-	if (!is_known(c) && is_isolated(c))
+	if (is_isolated(c) && !purging)
 		story_todo(c, "ip -br link", "Repair the heartbeat networks before "
 			   "ISOLATION_TIMEOUT ends; see no-answer.rst. If the other nodes are "
 			   "powered off, see --powered-off in lost-site.rst.");

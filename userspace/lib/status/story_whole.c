@@ -45,7 +45,8 @@ static void tell_isolation(struct story_case *c, s64 begin_us, s64 end_us)
 static bool say_last_words(struct story_case *c, const char *node, s64 from_us, s64 to_us)
 {
 	static const char *const kinds[] = {
-		"toc-request", "watchdog-has-reset", "isolated", "no-quorum", "lease-at-risk",
+		"toc-request", "watchdog-has-reset", "purge-end", "isolated", "no-quorum",
+		"lease-at-risk",
 	};
 	char words[400];
 
@@ -80,8 +81,8 @@ static void tell_blackout(struct story_case *c, s64 begin_us, s64 end_us)
 	json_array_foreach(c->nodes, at, node) words |= say_last_words(
 		c, base_json_text(node, "name"), begin_us - NEAR_US, end_us);
 	story_say(c, "guess", "%s", words ?
-		  "Nodes that lose their quorum are reset: the heartbeat networks failed, or too "
-		  "many other nodes did." :
+		  "Nodes that lose their quorum end their packages, or are reset: the heartbeat "
+		  "networks failed, or too many other nodes did." :
 		  "The journals have no last words. The nodes lost their power, or were reset, as "
 		  "after a failure of all heartbeat networks.");
 	story_todo(c, "ls -t /var/crash/*", "On each node: look for a crash dump from that time; "

@@ -291,7 +291,7 @@ void cmcld_pet_end(struct cmcld *cmcld)
 {
 	cmcld_feeder_end(cmcld->pet->feeder);
 	cmcld->pet->armed = false;
-	cmcld_log(LOG_NOTICE, "Safety time protection ended: this node has left cleanly");
+	cmcld_log(LOG_NOTICE, "Safety time protection ended");
 }
 
 void cmcld_pet_toc(struct cmcld *cmcld, const char *why)

@@ -30,8 +30,8 @@ static void fail(struct cmcld *cmcld, const char *why)
 	char text[TOCSIN_REASON_MAX + 1];
 
 	cmcld_log(LOG_EMERG, "Resetting this node now: it is excluded, and %s", why);
-	cmcld_event("toc-request", "why=purge-failed");
 	base_str_print(text, sizeof(text), "excluded, and %s", why);
+	cmcld_event("toc-request", "why=purge-failed text=\"%s\"", why);
 	cmcld_pet_toc(cmcld, text);
 }
 
