@@ -140,6 +140,44 @@ static void an_excluded_member_without_isolation_is_reset_at_once(void **state)
 	assert_int_equal(member_phase(s.member), MEMBER_PHASE_EVICTED);
 }
 
+static void excluded_member_begin(int answer)
+{
+	begin(2);
+	s.config.isolation_ns = 60000 * MS;
+	s.error[MEMBER_ACTION_KERNEL_RESIGN] = answer;
+	become_member("123", 1);
+}
+
+static void an_excluded_member_purges_only_if_the_kernel_has_begun_to(void **state)
+{
+	static const int answers[] = { -EINPROGRESS, -EBUSY, -ETIME };
+
+	for (size_t i = 0; i < sizeof(answers) / sizeof(answers[0]); i++) {
+		excluded_member_begin(answers[i]);
+		receive(COMMIT, 1, .commit = commit_of(EPOCH + 1, "13", 1));
+		assert_acted(PURGE, answers[i] == -EINPROGRESS);
+		assert_acted(TOC, answers[i] != -EINPROGRESS);
+		assert_acted(LEFT, 0);
+		assert_int_equal(member_phase(s.member), MEMBER_PHASE_EVICTED);
+	}
+}
+
+static void a_purge_that_a_heartbeat_has_begun_is_asked_for_once(void **state)
+{
+	for (int heard = 0; heard <= 1; heard++) {
+		excluded_member_begin(-EINPROGRESS);
+		if (heard)
+			hear("3", EPOCH + 2);
+		tell(EXCLUDED);
+		tell(EXCLUDED);
+		assert_logged(EVICTED, heard ? "3" : "0");
+		assert_int_equal(last_logged(EVICTED)->a, EPOCH + 1 + heard);
+		assert_acted(PURGE, 1);
+		assert_int_equal(last_action(PURGE)->reason, MEMBER_REASON_EVICTED);
+		assert_null(member_view(s.member));
+	}
+}
+
 static void the_coordinator_repeats_the_commit_to_members_that_lag(void **state)
 {
 	for (u16 self = 1; self <= 2; self++) {
@@ -345,6 +383,8 @@ int main(void)
 		cmocka_unit_test(a_view_is_installed_as_soon_as_its_lease_holds),
 		cmocka_unit_test(a_first_view_without_a_lease_is_given_up_without_a_reset),
 		cmocka_unit_test(an_excluded_member_without_isolation_is_reset_at_once),
+		cmocka_unit_test(an_excluded_member_purges_only_if_the_kernel_has_begun_to),
+		cmocka_unit_test(a_purge_that_a_heartbeat_has_begun_is_asked_for_once),
 		cmocka_unit_test(the_coordinator_repeats_the_commit_to_members_that_lag),
 		cmocka_unit_test(a_member_asks_a_peer_with_a_later_view_for_its_commit),
 		cmocka_unit_test(a_change_of_hearing_is_reported_to_the_members_and_the_proposer),
