@@ -63,7 +63,7 @@ struct check {
 	struct check_chain *chain;
 	struct check_state *state;
 	bool holds[SIM_NODES_MAX][SIM_THINGS_MAX];
-	u64 views, kills[CORE_VERDICTS], takeovers, safes, commits, grants, openings;
+	u64 views, kills[CORE_VERDICTS], takeovers, safes, commits, grants, openings, purges;
 	u64 overrides, random_returns, kept_out;
 	u64 longest_outage_ns;
 };
@@ -119,8 +119,20 @@ bool check_can_act(const struct sim_world *world, u32 node);
 /* -- check_hold.c: one live holder of a thing -- */
 void check_granted(struct sim_world *world, u32 node, u32 thing);
 void check_released(struct sim_world *world, u32 node, u32 thing);
+bool check_holds_any(const struct sim_world *world, u32 node);
 void check_holds_end(struct sim_world *world, u32 node);
 void check_holds_thawed(struct sim_world *world, u32 node);
+
+/* -- check_purge.c: what an excluded node leaves -- */
+void check_purge_begins(struct sim_world *world, u32 node);
+/* The stops of its packages begin. */
+void check_purge_stops(struct sim_world *world, u32 node);
+/* A lease opens its gates. */
+void check_purge_opens(struct sim_world *world, u32 node);
+/* The end of its purge has opened them. */
+void check_purged(struct sim_world *world, u32 node);
+/* It is excluded or has given up, and its kernel insists on a reset. */
+void check_purge_denied(struct sim_world *world, u32 node);
 
 /* -- check_state.c: replicated state -- */
 void check_held(struct sim_world *world, u32 node, u64 epoch, u64 sequence);

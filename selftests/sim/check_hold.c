@@ -35,6 +35,11 @@ void check_released(struct sim_world *world, u32 node, u32 thing)
 	world->check.holds[node][thing] = false;
 }
 
+bool check_holds_any(const struct sim_world *world, u32 node)
+{
+	return memchr(world->check.holds[node], true, sizeof(world->check.holds[node]));
+}
+
 void check_holds_end(struct sim_world *world, u32 node)
 {
 	memset(world->check.holds[node], 0, sizeof(world->check.holds[node]));

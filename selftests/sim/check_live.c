@@ -27,6 +27,8 @@ void check_verdict(struct sim_world *world, u32 node, enum core_verdict verdict)
 
 	check->kills[verdict]++;
 	check_somebody_left(world, node);
+	if (verdict == CORE_VERDICT_EVICTED)
+		check_purge_denied(world, node);
 	if (check->healthy & (1u << node))
 		check_fail(world, HEALTHY, "n%u: %s", node + 1, sim_verdict_name(verdict));
 }

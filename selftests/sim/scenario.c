@@ -21,6 +21,7 @@ static const struct scenario *const tables[] = {
 	scenario_ties,
 	scenario_blackouts,
 	scenario_isolation,
+	scenario_purge,
 	scenario_pauses,
 	scenario_guests,
 	scenario_power,
@@ -85,6 +86,7 @@ void scenario_params(const struct scenario *scenario, struct sim_params *params,
 	sim_rng_init(&rng, seed, 7);
 	for (end = 0; end < SIM_ENDS_MAX; end++)
 		params->drift_ppm[end] = (s32)sim_rng_below(&rng, 2001) - 1000;
+	params->purge = scenario->arbiter & SCENARIO_PURGE && sim_rng_below(&rng, 4);
 	if (scenario->arbiter & SCENARIO_LONG)
 		sim_params_stretch(params, 10);
 	if (scenario->arbiter & SCENARIO_POWER)
@@ -210,6 +212,18 @@ u32 story_owner(struct sim_world *world)
 		node++;
 	story_expect(world, node < world->params.nodes, "the package runs");
 	return node;
+}
+
+u32 story_spared(const struct sim_world *world)
+{
+	u32 spared = 0;
+
+	for (u32 node = 0; node < world->params.nodes; node++) {
+		const struct sim_gates *gates = &world->node[node].kernel.gates;
+
+		spared |= (u32)(gates->idle || gates->mode == CORE_MODE_PURGE) << node;
+	}
+	return spared;
 }
 
 static bool filter(struct sim_world *world, u32 from, u32 to, struct sim_envelope *envelope)

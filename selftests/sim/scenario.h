@@ -21,6 +21,7 @@ enum {
 	SCENARIO_GUESTS = 64,
 	SCENARIO_POWER = 128,	/* each node has a fence device */
 	SCENARIO_REQUIRED = 256,	/* no takeover without it */
+	SCENARIO_PURGE = 512,	/* with three seeds of four, the nodes can purge */
 };
 
 /**
@@ -80,6 +81,8 @@ void story_stop(struct sim_world *world, u32 node, u32 timeouts);
 void story_off(struct sim_world *world, u32 node);
 /* The node that runs package 0, frozen or not; it is a violation if there is none. */
 u32 story_owner(struct sim_world *world);
+/* Bit mask of the nodes that an exclusion must not reset: they are idle, or can purge. */
+u32 story_spared(const struct sim_world *world);
 /* It is a violation unless @holds. */
 void story_expect(struct sim_world *world, bool holds, const char *what);
 
@@ -100,6 +103,7 @@ extern const struct scenario scenario_clones[];
 extern const struct scenario scenario_ties[];
 extern const struct scenario scenario_blackouts[];
 extern const struct scenario scenario_isolation[];
+extern const struct scenario scenario_purge[];
 extern const struct scenario scenario_pauses[];
 extern const struct scenario scenario_guests[];
 extern const struct scenario scenario_power[];

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Nodes that lose their quorum, and wait for it (rules 23 to 26). */
+/* Nodes that lose their quorum, and wait for it (rules 23 to 26). Those that give up may purge. */
 #include "scenario.h"
 
 #define GOES_ON		"a quorum that returns goes on"
@@ -7,8 +7,8 @@
 
 /* Stages; those below JUDGE bring the port of that end back. */
 enum { JUDGE = SIM_ENDS_MAX, BOOT, ACT };
-/* Flags: bit masks of the nodes that must stay members, that must not, and that had nothing. */
-enum { STAY, GO, IDLE, STARTS };
+/* Flags: bit masks of the nodes that must stay members, and that must not. */
+enum { STAY, GO, STARTS };
 
 static u64 incarnation[SIM_NODES_MAX];
 
@@ -29,11 +29,9 @@ static void expect(struct sim_world *world, u32 stay, u32 go, u32 timeouts)
 	flag[STAY] = stay;
 	flag[GO] = go;
 	flag[STARTS] = world->check.takeovers;
-	for (u32 node = 0; node < world->params.nodes; node++) {
+	for (u32 node = 0; node < world->params.nodes; node++)
 		incarnation[node] = world->node[node].user.incarnation;
-		flag[IDLE] |= (u32)world->node[node].kernel.gates.idle << node;
-	}
-	world->check.healthy = stay | flag[IDLE];
+	world->check.healthy = stay | story_spared(world);
 	after(world, timeouts, JUDGE);
 }
 
@@ -49,7 +47,7 @@ static void judge(struct sim_world *world)
 		if (flag[STAY] >> node & 1 &&
 		    (!same || n->kernel.gates.shut || member_quorum_lost(n->user.member)))
 			check_fail(world, GOES_ON, "n%u does not", node + 1);
-		if (flag[GO] >> node & 1 && same)
+		if (flag[GO] >> node & 1 && same && !n->user.purge.begun)
 			check_fail(world, ENDS, "n%u still waits", node + 1);
 		if (check_can_act(world, node))
 			packages += check_packages_of(world, node);
@@ -198,6 +196,27 @@ static bool behind_sees(struct sim_world *world, u32 from, u32 to, struct sim_en
 	return (from != 3 && to != 3) || world->node[3].user.incarnation != incarnation[3];
 }
 
+/* The others must not wait for the end of n4's purge, and no other timeout ends it. */
+static void late_begin(struct sim_world *world)
+{
+	world->params.purge_fault_ppm = SIM_PPM;
+	world->params.isolation_ns = CORE_ISOLATION_NS_MAX;
+	behind_begin(world);
+	world->check.healthy &= ~(1u << 3);
+	story_later(world, 7 * world->params.timeout_ns + CORE_PURGE_NS, ACT);
+}
+
+static void late_then(struct sim_world *world, u32 stage)
+{
+	if (stage != ACT) {
+		then(world, stage);
+		return;
+	}
+	story_expect(world, !world->node[3].powered || !world->node[3].user.purge.begun,
+		     "the node is reset");
+	world->over = true;
+}
+
 static void leave_begin(struct sim_world *world)
 {
 	sim_nemesis_port(world, victim(world), false);
@@ -220,6 +239,7 @@ static void leave_then(struct sim_world *world, u32 stage)
 #define PLAIN	SCENARIO_ISOLATION
 #define SERVER	(SCENARIO_ISOLATION | SCENARIO_ARBITER | SCENARIO_SMART)
 #define LUN	(SERVER | SCENARIO_LUN)
+#define PURGE	SCENARIO_PURGE
 
 const struct scenario scenario_isolation[] = {
 	{ "switch-reboots", "all ports fail, and return one by one",
@@ -231,7 +251,7 @@ const struct scenario scenario_isolation[] = {
 	{ "switch-one-dead", "a node dies while all are isolated",
 	  3, PLAIN, 10, dead_begin, NULL, then },
 	{ "isolated-alone", "a node is cut off, and returns after the takeover",
-	  3, PLAIN, 10, alone_begin, NULL, then },
+	  3, PLAIN | PURGE, 10, alone_begin, NULL, then },
 	{ "isolated-hang", "the same, and its gates close too slowly",
 	  3, PLAIN, 10, hang_begin, NULL, then },
 	{ "isolated-timeout", "a node is cut off for good",
@@ -239,20 +259,22 @@ const struct scenario scenario_isolation[] = {
 	{ "isolated-leave", "a node that is cut off is told to leave",
 	  3, PLAIN, 10, leave_begin, NULL, leave_then },
 	{ "isolated-behind", "a member that is heard misses a view",
-	  5, PLAIN, 10, behind_begin, behind_sees, then },
+	  5, PLAIN | PURGE, 10, behind_begin, behind_sees, then },
+	{ "purge-late", "the same, and its purge fails, hangs, or meets a crash of cmcld",
+	  5, PLAIN | PURGE, 10, late_begin, behind_sees, late_then },
 	{ "isolated-arbiter", "one of two nodes dies while the quorum server is away",
 	  2, SERVER, 10, arbiter_begin, NULL, then },
 	{ "isolated-lun", "the same with a lock LUN",
 	  2, LUN, 20, arbiter_begin, NULL, then },
 	{ "isolated-tie", "two nodes are cut apart while the quorum server is away",
-	  2, SERVER, 10, tie_begin, tie_sees, then },
+	  2, SERVER | PURGE, 10, tie_begin, tie_sees, then },
 	{ "isolated-loser", "the same while it is there",
-	  2, SERVER, 10, loser_begin, NULL, then },
+	  2, SERVER | PURGE, 10, loser_begin, NULL, then },
 	{ "isolated-restarted", "the two other nodes restart",
-	  3, PLAIN, 10, restarted_begin, NULL, then },
+	  3, PLAIN | PURGE, 10, restarted_begin, NULL, then },
 	{ "isolated-stuck", "the other node restarts, and the quorum server is down",
-	  2, SERVER, 10, stuck_begin, NULL, then },
+	  2, SERVER | PURGE, 10, stuck_begin, NULL, then },
 	{ "isolated-beside", "the other node restarts, and forms a cluster with the server",
-	  2, SERVER, 10, beside_begin, NULL, then },
+	  2, SERVER | PURGE, 10, beside_begin, NULL, then },
 	{ NULL, NULL, 0, false, 0, NULL, NULL, NULL },
 };

@@ -184,7 +184,16 @@ static void act_disarm(struct sim_world *world, u32 node, const struct member_ac
 	sim_trace(world, node, "k-disarm", "force %d = %d", force, answer.result);
 	if (!answer.result)
 		check_disarmed(world, node);
+	if (answer.result == -EBUSY && action->type == MEMBER_ACTION_KERNEL_RESIGN)
+		check_purge_denied(world, node);
 	sim_user_answer(world, node, &answer, NULL);
+}
+
+void sim_act_toc(struct sim_world *world, u32 node, const char *why)
+{
+	sim_trace(world, node, "toc-request", "%s", why);
+	core_request_toc(world->node[node].kernel.core);
+	sim_kernel_check(world, node);
 }
 
 /* Everything that goes to the kernel. False: it is something else. */
@@ -220,9 +229,7 @@ static bool act_kernel(struct sim_world *world, u32 node, const struct member_ac
 		act_disarm(world, node, action);
 		break;
 	case MEMBER_ACTION_TOC:
-		sim_trace(world, node, "toc-request", "%s", member_reason_name(action->reason));
-		core_request_toc(kernel->core);
-		sim_kernel_check(world, node);
+		sim_act_toc(world, node, member_reason_name(action->reason));
 		break;
 	default:
 		return false;
@@ -268,7 +275,7 @@ static void start_over(struct sim_world *world, struct sim_event *event)
  * Who was asked to leave stays away; who could only go on as another comes back, by
  * the library's word alone, as with cmcld.
  */
-static void act_left(struct sim_world *world, u32 node, bool asked)
+void sim_act_left(struct sim_world *world, u32 node, bool asked)
 {
 	struct sim_node *n = &world->node[node];
 	struct sim_event event = { .fn = start_over, .node = node, .boot = n->boot };
@@ -324,7 +331,10 @@ void sim_act(struct sim_world *world, u32 node, const struct member_action *acti
 		sim_app_update_failed(world, node, action->failed.key);
 		break;
 	case MEMBER_ACTION_LEFT:
-		act_left(world, node, action->asked);
+		sim_act_left(world, node, action->asked);
+		break;
+	case MEMBER_ACTION_PURGE:
+		sim_purge_begin(world, node);
 		break;
 	case MEMBER_ACTION_ASK_GENERATION:
 		sim_conf_ask(world, node);

@@ -15,5 +15,8 @@ bool sim_act_translate(const struct core_event *from, struct member_event *to);
 /* An answer of the kernel to an action: the next event. In sim_user.c. */
 void sim_user_answer(struct sim_world *world, u32 node, const struct member_event *event,
 		     void *data);
+void sim_act_toc(struct sim_world *world, u32 node, const char *why);
+/* cmcld ends, with a disarmed kernel. It starts again unless it was @asked to leave. */
+void sim_act_left(struct sim_world *world, u32 node, bool asked);
 
 #endif

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "names.h"
 #include "sim_world.h"
 
 bool sim_gates_block(const struct sim_world *world, u32 node)
@@ -54,6 +55,7 @@ static void wakes(struct sim_world *world, struct sim_event *event)
 		later(world, node, closed, world->now_ns + closing_ns(world));
 	} else if (!close && gates->shut) {
 		sim_trace(world, node, "gates", "open");
+		check_purge_opens(world, node);
 		gates->shut = false;
 		world->check.openings++;
 		check_resumed(world, node);
@@ -83,13 +85,16 @@ void sim_gates_schedule(struct sim_world *world, u32 node)
 
 static enum core_isolation_mode mode_of(const struct sim_world *world, u32 node)
 {
-	bool busy = check_packages_of(world, node);
+	const struct sim_node *n = &world->node[node];
+	enum core_isolation_mode before = n->kernel.gates.mode;
 
-	for (u32 thing = 0; thing < SIM_THINGS_MAX; thing++)
-		busy |= world->check.holds[node][thing];
-	if (!busy)
+	if (!check_packages_of(world, node) && !check_holds_any(world, node))
 		return CORE_MODE_IDLE;
-	return world->params.ungated >> node & 1 ? CORE_MODE_RESET : CORE_MODE_GATES;
+	if (world->params.ungated >> node & 1)
+		return CORE_MODE_RESET;
+	if (before == CORE_MODE_RESET || before == CORE_MODE_IDLE || !n->user.purge.qualifies)
+		return CORE_MODE_GATES;
+	return CORE_MODE_PURGE;
 }
 
 void sim_gates_mode(struct sim_world *world, u32 node)
@@ -101,10 +106,12 @@ void sim_gates_mode(struct sim_world *world, u32 node)
 	if (!timeout_ns ||
 	    core_isolation_set(kernel->core, timeout_ns, mode, sim_node_clock(world, node)))
 		return;
+	if (mode != kernel->gates.mode)
+		sim_trace(world, node, "k-mode", "%s", core_mode_name(mode));
+	kernel->gates.mode = mode;
 	sim_kernel_after(world, node);
 	if (kernel->gates.idle == (mode == CORE_MODE_IDLE))
 		return;
 	kernel->gates.idle = mode == CORE_MODE_IDLE;
-	sim_trace(world, node, "k-mode", "%s", kernel->gates.idle ? "idle" : "busy");
 	check_resumed(world, node);
 }

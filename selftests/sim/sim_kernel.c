@@ -15,6 +15,7 @@ static const char *const verdict_names[] = {
 	[CORE_VERDICT_STOPPED]		= "stopped",
 	[CORE_VERDICT_GATES]		= "gates",
 	[CORE_VERDICT_ISOLATION]	= "isolation",
+	[CORE_VERDICT_PURGE]		= "purge",
 };
 
 const char *sim_verdict_name(enum core_verdict verdict)

@@ -34,7 +34,7 @@ struct options {
 
 struct sums {
 	u64 worlds, failed, views, events, steps, takeovers, safes, commits, grants, openings;
-	u64 overrides, random_returns, kept_out, requests, ties;
+	u64 purges, overrides, random_returns, kept_out, requests, ties;
 	u64 kills[CORE_VERDICTS];
 	u32 struck[SIM_FAULTS];
 };
@@ -78,6 +78,7 @@ static void add(struct sums *sums)
 	sums->kept_out += world.check.kept_out;
 	sums->requests += world.power.requests;
 	sums->ties += world.power.ties;
+	sums->purges += world.check.purges;
 	sums->openings += world.check.openings;
 	for (i = 0; i < CORE_VERDICTS; i++)
 		sums->kills[i] += world.check.kills[i];
@@ -169,10 +170,11 @@ static void print_sums(const struct sums *sums)
 
 	printf("# %" PRIu64 " worlds, %" PRIu64 " failed; %" PRIu64 " views, %" PRIu64
 	       " events, %" PRIu64 " steps, %" PRIu64 " package starts, %" PRIu64
-	       " safe, %" PRIu64 " commits, %" PRIu64 " holds, %" PRIu64 " openings\n",
+	       " safe, %" PRIu64 " commits, %" PRIu64 " holds, %" PRIu64 " openings, %"
+	       PRIu64 " purges\n",
 	       sums->worlds, sums->failed, sums->views, sums->events, sums->steps,
 	       sums->takeovers, sums->safes, sums->commits,
-	       sums->grants, sums->openings);
+	       sums->grants, sums->openings, sums->purges);
 	if (sums->overrides)
 		printf("# overrides: %" PRIu64 ", %" PRIu64 " with a return at a random moment, %"
 		       PRIu64 " with a node kept out\n", sums->overrides, sums->random_returns,

@@ -177,6 +177,19 @@ static void draw_isolation(struct sim_params *params, struct sim_rng *rng)
 		params->fault_max_ns = params->timeout_ns * sim_rng_range(rng, 4, 20);
 }
 
+/* Is drawn for each world, because --isolation may add the timeout afterwards. */
+static void draw_purge(struct sim_params *params)
+{
+	struct sim_rng rng;
+
+	sim_rng_init(&rng, params->seed, 36);
+	params->purge = sim_rng_chance(&rng, 75 * PERCENT);
+	if (sim_rng_chance(&rng, 40 * PERCENT))
+		params->storage = sim_rng_below(&rng, 1u << SIM_PACKAGES);
+	if (sim_rng_chance(&rng, 40 * PERCENT))
+		params->purge_fault_ppm = 30 * PERCENT;
+}
+
 void sim_params_stretch(struct sim_params *params, u32 factor)
 {
 	struct sim_quality *quality = &params->quality;
@@ -246,6 +259,7 @@ void sim_params_draw(struct sim_params *params, u64 seed)
 		params->override = sim_rng_chance(&rng, 50 * PERCENT) ? SIM_OVERRIDE_RANDOM_RETURN :
 									SIM_OVERRIDE_ORDERLY;
 	sim_power_draw(params);
+	draw_purge(params);
 }
 
 static void print_ms(FILE *out, const char *name, u64 ns)
@@ -287,6 +301,8 @@ void sim_params_print(const struct sim_params *params, FILE *out)
 	print_ms(out, "isolation", params->isolation_ns);
 	fprintf(out, "  %-14s hang %u ppm, none on %#x\n", "gates", params->gates_hang_ppm,
 		params->ungated);
+	fprintf(out, "  %-14s %s, fault %u ppm, storage %#x\n", "purge",
+		params->purge ? "yes" : "no", params->purge_fault_ppm, params->storage);
 	sim_power_print(&params->power, out);
 	print_quality(&params->quality, out);
 	print_ms(out, "disk min", params->disk_min_ns);

@@ -72,6 +72,8 @@ enum sim_override_kind {
  * @gasp_ppm: chance that a node that goes down by itself says its last words
  * @isolation_ns: ISOLATION_TIMEOUT; @gates_hang_ppm: chance that a closing takes too long
  * @ungated: bit mask of nodes without gates
+ * @purge: cmcld knows the mode purge; @purge_fault_ppm: chance that a purge does not work
+ * @storage: bit mask of packages that a purge cannot end
  * @one_at_a_time: no new fault before the last one was taken back
  */
 struct sim_params {
@@ -112,6 +114,9 @@ struct sim_params {
 	u64 isolation_ns;
 	u32 gates_hang_ppm;
 	u32 ungated;
+	bool purge;
+	u32 purge_fault_ppm;
+	u32 storage;
 	struct sim_power_params power;
 	bool one_at_a_time;
 	bool reboot;

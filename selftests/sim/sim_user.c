@@ -125,6 +125,7 @@ static void loop(struct sim_world *world, struct sim_event *event)
 		if (n->kernel.armed && n->kernel.core)
 			core_pet(n->kernel.core, now);
 		sim_kernel_after(world, event->node);
+		sim_purge_tick(world, event->node);
 		sim_gates_mode(world, event->node);
 		sim_arbiter_poll(world, event->node);
 		for (u32 peer = 0; peer < world->params.nodes; peer++)
@@ -240,6 +241,7 @@ void sim_user_start(struct sim_world *world, u32 node)
 	user->left = false;
 	user->arbiter_up = false;
 	user->timer_ns = SIM_NEVER;
+	user->purge = (struct sim_purge){ 0 };
 	user->life++;
 	sim_app_reset(world, node);
 	begin(world, node);

@@ -12,6 +12,7 @@
 #include "sim_app.h"
 #include "sim_disk.h"
 #include "sim_params.h"
+#include "sim_purge.h"
 
 #define SIM_CLUSTER	0x746f6373696eULL
 #define SIM_OUTAGE_TIMEOUTS	8	/* for so long lost sessions are borne */
@@ -55,6 +56,7 @@ struct sim_user {
 	struct sim_input *answers, *answers_tail;
 	struct sim_input *inbox, *inbox_tail;
 	struct sim_disk disk;
+	struct sim_purge purge;
 	struct sim_app app;
 };
 

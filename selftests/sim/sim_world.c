@@ -68,6 +68,7 @@ static void world_init(struct sim_world *world, const struct sim_params *params,
 	sim_rng_init(&world->rng_fault, params->seed, 5);
 	sim_rng_init(&world->rng_user, params->seed, 6);
 	sim_rng_init(&world->power.rng, params->seed, 21);
+	sim_rng_init(&world->rng_purge, params->seed, 35);
 	sim_queue_init(&world->queue);
 	sim_net_init(&world->net, params);
 	sim_trace_init(&world->tracer, trace);

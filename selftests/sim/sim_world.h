@@ -76,7 +76,7 @@ struct sim_world {
 	u64 now_ns;
 	u32 ends;		/* SIM_ENDS_MAX: nodes first, SIM_ARBITER last */
 	struct sim_params params;
-	struct sim_rng rng_net, rng_node, rng_disk, rng_fault, rng_user;
+	struct sim_rng rng_net, rng_node, rng_disk, rng_fault, rng_user, rng_purge;
 	struct sim_queue queue;
 	struct sim_net net;
 	struct sim_node node[SIM_NODES_MAX];
