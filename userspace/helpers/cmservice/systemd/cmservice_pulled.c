@@ -32,6 +32,9 @@ static void pulled_add(const char *unit, json_t *own, json_t *pulled)
 	struct unit_state state;
 
 	service_unit_pulls(unit, names);
+	/* The stop of a timer, path or socket leaves what that has started. */
+	if (!json_object_get(own, unit) && !unit_is(unit, ".service"))
+		service_bus_list(unit, "Triggers", names);
 	each_unit(names, name) {
 		if (json_object_get(pulled, name) || json_object_get(own, name) ||
 		    service_unit_is_basic(name) || !may_harm(name) ||
