@@ -119,9 +119,11 @@ class Downs:
             lacks(name, other) and lacks(other, name) for other in self.called_off - fallen)
 
     def _moments(self, name, when):
-        """An isolated node learns that its quorum is gone for good only when the others boot."""
+        """An isolated node learns that its quorum is gone for good only when the others boot,
+        and a purge may fail long after its cause."""
         lines = [(ms / 1000, text) for ms, text in self.lab[name].journal.lines()]
-        began = [t for t, text in lines if "what=isolated " in text and t <= when][-1:]
+        began = [then for what in ("what=isolated ", "what=purge-begin ")
+                 for then in [t for t, text in lines if what in text and t <= when][-1:]]
         return [when] + [then for then in began if not any(
             then < t <= when and ENDS_ISOLATION.search(text) for t, text in lines)]
 

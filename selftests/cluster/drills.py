@@ -6,9 +6,13 @@ The drills are drawn like cards, so a seed has played them all before one repeat
 import dataclasses
 import time
 
+import purges
 import staging
 
 MODULE = ("module",)
+PURGEABLE = ("service_name p9-a; service_cmd /usr/bin/app service p9-a",
+             "service_name web; service_unit web.service")
+PURGEABLE_ADDRESS = "ip_subnet 192.168.10.0; ip_address 192.168.10.89"
 
 
 @dataclasses.dataclass
@@ -151,3 +155,40 @@ class Drills:
     @staticmethod
     def _take_volume(at):
         yield f"{at.other}# cmvgchange -a e {at.part} && sleep 0.5"
+
+
+def with_silences(operator):
+    return type(operator.__name__, (Silences, operator), {})
+
+
+class Silences:
+    """An operator of admin.py who also has a drill for the purge, before and after the others."""
+
+    def _set_up(self):
+        yield from super()._set_up()
+        yield from self._silence()
+
+    def _all_drills(self):
+        yield from super()._all_drills()
+        yield from self._silence()
+
+    def _silence(self):
+        """Cuts off a node for a random time.  It gets p9, and loses what would need a reset."""
+        if "isolation=0" in self.options:
+            return
+        (node, other), versions = self.rng.sample(self.nodes, 2), self.player.book.ever
+        if "p9" not in versions:
+            parts = self.rng.sample(PURGEABLE, self.rng.randint(1, 2))
+            parts += [PURGEABLE_ADDRESS] * self._chance(0.7)
+            yield f"file p9.pkg package_name p9; {'; '.join(parts)}"
+            yield f"{node}# cmapplyconf -f -P p9.pkg"
+        yield "recover"
+        for package in (self.world.status(other) or {}).get("packages", ()):
+            name, is_there = package["name"], package.get("node") == node
+            if name == "p9" and not is_there:
+                yield f"{other}# cmmovepkg -n {node} p9"
+            elif is_there and not purges.qualifies(versions.get(name, [None])):
+                yield f"{other}# cmmovepkg {name}"
+        rest = [name for name in self.machines + ["qs"] * self._chance(0.6) if name != node]
+        yield from (f"wait {purges.SURVEY_S}", f"cut {node} {','.join(rest)}",
+                    f"wait {self.rng.triangular(0.3, 12, 4):.1f}", "reconnect", "wait 2", "recover")

@@ -225,8 +225,8 @@ class Faults:
             each(lambda name: self.world.ask(name, NO_OFFLOAD), one | other)
         # hb0 always carries heartbeats, and is cut alone only if hb1 does, too.
         fatal = not how or how[-1] == "5300"
-        self.downs.stage("cut sessions" if how == ("tcp", "5300") else "cut",
-                         *([one - SERVER, other - SERVER] if fatal else [[]]), lasts=True)
+        tag = "cut sessions" if how == ("tcp", "5300") else "cut all" if both and not how else "cut"
+        self.downs.stage(tag, *([one - SERVER, other - SERVER] if fatal else [[]]), lasts=True)
         if SERVER & (one | other) and how in ((), ("data",), ("tcp", "1238")):
             self.downs.stage("cut", SERVER, lasts=True)
         self.world.lab.networks.add(*(network.Fault(a, b, net, 1.0, match) for net in nets

@@ -70,7 +70,7 @@ def _at_rest(status):
 class Hearing:
     def __init__(self, player):
         self.player, self.world = player, player.world
-        self.commands, self.rests = [], []
+        self.commands, self.rests = [], {}
         self.verdicts = {}      # by source and objection, so a repeated statement counts once
         self._heard = {}        # by package: how things stood when it was last asked about
         self._listed = []
@@ -190,7 +190,7 @@ class Hearing:
             return None
         if status and not self.player.background and self.player.faults.calm() and all(
                 package["state"] != "halt_aborted" for package in status["packages"]):
-            self.rests.append(begin)
+            self.rests[begin] = status
             self._calm = begin, status
         verdicts = self._verdicts(known, status, stories, answer)
         return stands, verdicts | self._rolling(known, node, status)

@@ -9,6 +9,7 @@ import ledger
 import needless
 import outranked
 import past
+import purges
 import staging
 import survivors
 from world import Finding, each, instances, is_member
@@ -25,7 +26,7 @@ class Judge:
     def __init__(self, player):
         self.player, self.world = player, player.world
         self.downs, self.book = player.downs, player.book
-        self._resets_judged = 0
+        self._resets_judged = self._panics_judged = 0
         self.also = []      # further checks for every moment
 
     def always(self):
@@ -35,7 +36,7 @@ class Judge:
         if text := self._nobody_left():
             raise Finding("nobody left", text)
         text = self.downs.unaccounted(self.world.nodes)
-        if self.player.faults.recovers and (harm := self._needless()):
+        if harm := self._unpurged() or self.player.faults.recovers and self._needless():
             raise Finding("needless", harm)
         if text:
             raise Finding("node down", text)
@@ -50,6 +51,16 @@ class Judge:
                          for version in self.book.possible(book.CLUSTER))
         return survivors.all_off(self.downs, self.world.nodes) or (
             no_arbiter and not mixed and survivors.none_serves(self.downs, self.world.nodes))
+
+    def _unpurged(self):
+        """Release 0.6 has no purge."""
+        judged, self._panics_judged = self._panics_judged, len(self.downs.panics)
+        for when, name in () if self.player.hearing.earlier else self.downs.panics[judged:]:
+            known = self.player.hearing.known()
+            if text := purges.objection(known, self.book.possible(book.CLUSTER), name,
+                                        known.epoch + when):
+                return text
+        return None
 
     def _needless(self):
         known = self.player.hearing.known()

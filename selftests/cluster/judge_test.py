@@ -112,6 +112,19 @@ def test_switch():
     assert lab.accounts_for("a") and not lab.accounts_for("b")
 
 
+def test_late_purge():
+    """a cut accounts for a purge that fails long after it, but not once the node has rejoined"""
+    for rejoins in False, True:
+        lab = _Lab("a", "b", "c")
+        lab.downs.stage("cut", "a", "bc")
+        lab["a"].logs["journal"].append((lab.ms + 1000, "what=purge-begin why=evicted"))
+        lab.ms += 3000
+        if rejoins:
+            lab.view("a", "b", "c")
+        lab.ms += 28000
+        assert lab.accounts_for("a") != rejoins
+
+
 def test_power_off():
     """a device may switch off only a node that was lost, and only one of two"""
     def switches(lab, asker, name):
@@ -249,6 +262,6 @@ def test_leaks():
     assert all(leaks.found(f"with {password[:-4]}") for password in leaks.PLANTED)
 
 
-TESTS = (test_runs_twice, test_node_down, test_recoveries, test_switch, test_power_off,
-         test_all_off, test_none_serves, test_book, test_advice, test_refused, test_duty,
-         test_leaks)
+TESTS = (test_runs_twice, test_node_down, test_recoveries, test_switch, test_late_purge,
+         test_power_off, test_all_off, test_none_serves, test_book, test_advice, test_refused,
+         test_duty, test_leaks)

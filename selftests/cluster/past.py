@@ -58,12 +58,12 @@ class Outage:
 
 @dataclasses.dataclass
 class Past:
-    """runs: the processes of the ledger.  rests: when the cluster was seen at rest.
+    """runs: the processes of the ledger.  rests: the status whenever it was seen at rest.
     versions: all that each package may have had (book.py).  epoch: when the play began."""
     machines: list
     runs: list
     deeds: list
-    rests: list
+    rests: dict
     versions: dict
     epoch: float
     now: float

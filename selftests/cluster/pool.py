@@ -16,6 +16,7 @@ from lab import rootdisk, testbed
 
 import admin
 import dba
+import drills
 import fenced
 import growth
 import guest_admin
@@ -56,6 +57,8 @@ def _seeded(play, job):
                 mishaps.Mishaps if mishaps.has_mishaps(seed) else admin.Admin)
     if tiers.has_tiers(seed):
         operator = tiers.equip(operator)
+    if seed > 100 and not play.world.release:
+        operator = drills.with_silences(operator)
     if fences:
         operator = fenced.equip(operator)
     return itertools.chain(hearing.with_questions(operator(play, seed).steps()),

@@ -13,7 +13,7 @@ OFF, ON = "--- power off", "--- power on"
 MOMENT = 0.2
 ISOLATED = "what=isolated "
 # The tags of the faults that leave a running node healthy.
-OUTSIDE = re.compile("none|power|cut|cut switch|device .*")
+OUTSIDE = re.compile("none|power|cut|cut all|cut switch|device .*")
 
 
 class Request(typing.NamedTuple):
