@@ -17,8 +17,6 @@
 
 #define GATE_LINKS	8
 
-static _Atomic bool gate_is_closed;
-
 struct gate_program {
 	u16 count;
 	struct sock_filter op[200];

@@ -61,12 +61,13 @@ __typeof__(fake_toc_request) nl_toc_request;
 #define LAB_TOC		"/dev/lab-toc"
 #define LAST_WORDS	"/run/last-words"
 
+static _Atomic bool gate_is_closed;
+
 /* This file is also built in the trees of earlier releases. */
 #ifdef CORE_CLOSING_DIVISOR
 #include "udp_gates.h"
 #else
 #define gates_start(nl)	((void)(nl))
-#define gate_is_closed	false
 #endif
 
 static struct {
