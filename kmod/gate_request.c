@@ -82,7 +82,10 @@ static bool tag_seen(struct sbitmap *map, unsigned int bit, void *data)
 	return true;
 }
 
-/* The kernel's iterator skips requests that have not started. Each has a tag from its birth. */
+/*
+ * The kernel's iterator skips requests that have not started. Each has a tag from its birth. What
+ * waits for a tag is no request yet, so it may be a write.
+ */
 enum tocsin_effect tocsin_requests_all_effect(struct request_queue *queue,
 					      const struct scsi_device *scsi)
 {
@@ -95,9 +98,12 @@ enum tocsin_effect tocsin_requests_all_effect(struct request_queue *queue,
 		return TOCSIN_EFFECT_NONE;
 	queue_for_each_hw_ctx(queue, context, i) {
 		tags = context->sched_tags ?: context->tags;
+		if (!tags)
+			continue;
 		search.tags = tags;
-		if (tags)
-			sbitmap_for_each_set(&tags->bitmap_tags.sb, tag_seen, &search);
+		sbitmap_for_each_set(&tags->bitmap_tags.sb, tag_seen, &search);
+		if (atomic_read(&tags->bitmap_tags.ws_active))
+			search.worst = TOCSIN_EFFECT_UNKNOWN;
 	}
 	percpu_ref_put(&queue->q_usage_counter);
 	return search.worst;
