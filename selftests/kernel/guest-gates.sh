@@ -23,8 +23,8 @@ t "an obstacle is known before the gates are installed" $K \
 # Before eth1 moves, so that its gate must follow it.
 t "requests are checked" $K "$ATTACH" "expect ENOENT" isolation "isolation timeout=0" \
 	"expect ENOENT" "gates disk=none" "expect EINVAL" "gates address=none" gates \
-	"expect EINVAL" "isolation timeout=3600001" "expect ERANGE" "isolation mode=3" \
-	"expect EPERM" resign
+	"expect EINVAL" "isolation timeout=3600001" "expect ERANGE" "isolation mode=4" \
+	"expect EPERM" resign "expect EBUSY" purge-end
 t "only the machine has gates" in_b "attach node=1 action=2" "expect EOPNOTSUPP" gates
 t "a disk on the network cannot be exempt" $K "$ATTACH" "gates disk=nbd0" \
 	"isolated state=none obstacle=6" gates "isolated state=none"
@@ -78,7 +78,8 @@ peer_start
 $K "$ATTACH" key "$PEER" "gates $OWN disk=vdb" isolation arm "form epoch=1 nodes=1,2" \
 	"touch path=/tmp/formed" "pet until=/tmp/shut" "expect EAGAIN" "gates disk=vda" \
 	"expect EAGAIN" "isolation mode=2" "expect EAGAIN" "isolation timeout=0" \
-	"expect EBUSY" resign "touch path=/tmp/refused" "pet until=/tmp/idle" "isolation mode=2" \
+	"expect EBUSY" resign "expect EBUSY" purge-end "touch path=/tmp/refused" \
+	"pet until=/tmp/idle" "isolation mode=2" \
 	"touch path=/tmp/is-idle" "pet until=/tmp/evict" "pet for=2000" "expect ESTALE" isolation \
 	resign "status armed=0" "recorder kind=isolation-set" &
 OWNER=$!

@@ -399,6 +399,8 @@ static void simple(const char *name, char **options)
 		kctl_check(nl_disarm(nl, kctl_number(options, "force", 0)), "disarm");
 	else if (!strcmp(name, "resign"))
 		kctl_check(nl_resign(nl), "resign");
+	else if (!strcmp(name, "purge-end"))
+		kctl_check(nl_purge_end(nl), "purge-end");
 	else if (!strcmp(name, "depart"))
 		kctl_check(nl_leave(nl), "leave");
 	else if (!strcmp(name, "timing"))
@@ -463,6 +465,7 @@ static void run(char *line)
 		{ "EALREADY", EALREADY }, { "EINVAL", EINVAL }, { "ESTALE", ESTALE },
 		{ "ENOENT", ENOENT }, { "EADDRNOTAVAIL", EADDRNOTAVAIL }, { "ERANGE", ERANGE },
 		{ "EACCES", EACCES }, { "EAGAIN", EAGAIN }, { "EOPNOTSUPP", EOPNOTSUPP },
+		{ "EIO", EIO },
 	};
 	char *word[OPTIONS_MAX + 1] = { NULL };
 	unsigned int count = 0, i;
