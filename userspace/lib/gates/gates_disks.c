@@ -210,8 +210,8 @@ static bool is_diskless(const char *type)
 	static const char types[] =
 		" autofs binfmt_misc bpf cgroup cgroup2 configfs debugfs devpts devtmpfs efivarfs"
 		" fuse.gvfsd-fuse fuse.lxcfs fuse.portal fusectl hugetlbfs mqueue nfsd nsfs overlay"
-		" proc pstore ramfs rootfs rpc_pipefs securityfs selinuxfs sysfs tmpfs tracefs"
-		" zfs ";
+		" proc pstore ramfs resctrl rootfs rpc_pipefs securityfs selinuxfs sysfs tmpfs"
+		" tracefs xenfs zfs ";
 	char word[64];
 
 	base_str_print(word, sizeof(word), " %s ", type);
