@@ -7,8 +7,8 @@ import sys
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 sys.path.insert(0, os.path.join(TOP, "tools"))
 from bench import database_figures  # noqa: E402
-from bench.figures import SILENCE, Round, Survival, agents, both_sides  # noqa: E402
-from bench.figures import has_failed, table, targets  # noqa: E402
+from bench.figures import Longest, Round, Silences, Survival, agents, both_sides  # noqa: E402
+from bench.figures import has_failed, silence_table, table, targets  # noqa: E402
 from lab.tap import Tap, equal  # noqa: E402
 
 
@@ -61,9 +61,16 @@ def main():
         equal(verdicts(release + played("tocsin", "power", 1051)), ["not met"])
         equal(verdicts(rival + played("tocsin-670ms", "power", 800)), ["met"])
         equal(verdicts(rival + played("tocsin-670ms", "power", 801)), ["not met"])
-        lines = both_sides(release, [Survival("tocsin-0.4", 0.5, "reset")], SILENCE)
-        equal([" ".join(line.split()) for line in lines[:2]],
-              [f"seconds takeover {SILENCE}", "tocsin-0.4 1.00 0.5 reset"])
+    with tap.case("bench: the silences have both figures, and a bound is printed as a bound"):
+        for theirs_s, verdict in (10, "met"), (10.1, "not met"):
+            lines = [" ".join(line.split()) for line in silence_table(release, [
+                Silences("tocsin-0.4", Longest(0.5, "reset"), Longest(0.5, "reset")),
+                Silences("tocsin-isolation", Longest(0, "moved"), Longest(200)),
+                Silences("pacemaker", Longest(6, "down"), Longest(theirs_s, "reset"))])]
+            equal(lines[2:5], ["tocsin-0.4 1.00 0.5 0.5 reset",
+                               "tocsin-isolation - none at least 200 moved",
+                               f"pacemaker - 6 {theirs_s} down; reset"])
+            equal(lines[5].split(": ")[-1], verdict)
     with tap.case("bench: beside its agent's time, a takeover may take the timeout and 1 s"):
         equal(agents(ours), [])
         for answer_ms, verdict in (5000, "met"), (5001, "not met"):

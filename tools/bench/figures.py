@@ -13,7 +13,9 @@ MEMBER_TIMEOUT_MS = 1000    # the default, which FENCED has
 BEYOND_AGENT_MS = 1000      # by which its takeover may exceed that timeout and the agent's time
 OUTAGES_S = (1, 3, 10, 30, 120)
 OUTAGE = "longest outage survived, of " + ", ".join(map(str, OUTAGES_S))
-SILENCE = "longest silence of one node forgiven"
+# The silences that are tried after a move. The last one bounds the search.
+LONG_SILENCES_S = (2, 10, 200)
+RESET_RATIO = 20            # of ISOLATED's longest silence without a reset to Pacemaker's
 PHASES = ("noticed", "agreed", "dead", "started", "answer")
 TITLES = {"power": "power off", "panic": "kernel panic", "killed": "daemon killed",
           "stopped": "daemon stopped", "split": "network split", "move": "planned move"}
@@ -43,6 +45,25 @@ class Survival:
     contender: str
     seconds: float  # the longest outage after which all nodes and the same service ran; or 0
     remark: str
+
+
+@dataclasses.dataclass(frozen=True)
+class Longest:
+    """The longest silence that did not have some effect."""
+    seconds: float = 0
+    failure: str = ""       # of the next longer one; empty if none was tried
+
+    def __str__(self) -> str:
+        if not self.seconds:
+            return "none"
+        return f"{self.seconds:g}" if self.failure else f"at least {self.seconds:g}"
+
+
+@dataclasses.dataclass(frozen=True)
+class Silences:
+    contender: str
+    without_move: Longest
+    without_reset: Longest
 
 
 class Cell:
@@ -92,11 +113,34 @@ def table(rounds: list[Round]) -> list[str]:
     return lines
 
 
-def both_sides(rounds: list[Round], survivals: list[Survival], title: str = OUTAGE) -> list[str]:
-    """The takeover after a power-off, beside the longest outage or silence that was survived."""
+def silence_table(rounds: list[Round], found: list[Silences]) -> list[str]:
+    """The takeover after a power-off, beside what a silence of the service's node costs."""
+    if not found:
+        return []
+    form = "{:<19}{:>9}{:>16}{:>17}  {}"
+    lines = [f"{'':<30}-- longest silence of a node --",
+             form.format("seconds", "takeover", "without a move", "without a reset",
+                         "first failures")]
+    for one in found:
+        failures = dict.fromkeys((one.without_move.failure, one.without_reset.failure))
+        lines.append(form.format(
+            "  " + one.contender, seconds(Cell(rounds, one.contender, "power").times_ms()),
+            str(one.without_move), str(one.without_reset),
+            "; ".join(filter(None, failures))).rstrip())
+    longest = {one.contender: one.without_reset for one in found}
+    ours, theirs = longest.get(ISOLATED), longest.get("pacemaker")
+    if ours and theirs and theirs.seconds:
+        ratio = ours.seconds / theirs.seconds
+        lines.append(f"without a reset, {ISOLATED} / pacemaker: {ratio:.1f}, at least "
+                     f"{RESET_RATIO}: " + ("met" if ratio >= RESET_RATIO else "not met"))
+    return [*lines, ""]
+
+
+def both_sides(rounds: list[Round], survivals: list[Survival]) -> list[str]:
+    """The takeover after a power-off, beside the longest outage that was survived."""
     if not survivals:
         return []
-    return [f"{'seconds':<19}{'takeover':>9}  {title}",
+    return [f"{'seconds':<19}{'takeover':>9}  {OUTAGE}",
             *(f"  {one.contender:<17}{seconds(Cell(rounds, one.contender, 'power').times_ms()):>9}"
               f"{one.seconds or 'none':>9}  {one.remark}".rstrip() for one in survivals), ""]
 

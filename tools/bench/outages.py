@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The other side of a fast takeover: the longest outage or silence that a cluster survives."""
 import contextlib
+import math
 import random
 import time
 from collections.abc import Iterator
@@ -10,10 +11,17 @@ from lab.errors import LabError
 from lab.snapshot import Snapshot
 
 from .contender import AFTERWARDS_S, WEB, Contender
-from .figures import OUTAGES_S, Survival
+from .figures import LONG_SILENCES_S, OUTAGES_S, Longest, Silences, Survival
 from .takeover import Unhealthy, answers_of, asking, off_after_panic, wait_answer, wait_service
 
 WARM_UP_S = 3
+# A node of Tocsin that fails to end its packages is reset 30 s after the network has returned.
+RESET_S = 35
+
+
+def _lost(lab: testbed.Lab) -> str:
+    count = sum(not node.is_on() for node in lab.nodes)
+    return f"{count} of {len(lab.nodes)} nodes reset" if count else ""
 
 
 def _trouble(lab: testbed.Lab, who: Contender, sides: list[list[str]], seconds: float,
@@ -23,11 +31,10 @@ def _trouble(lab: testbed.Lab, who: Contender, sides: list[list[str]], seconds: 
         lab.networks.interrupt(seconds, *sides)
         time.sleep(after_s)
     others = any(answers_of(client, node) for node in lab.nodes if node is not who.victim)
-    lost = sum(not node.is_on() for node in lab.nodes)
     # The greeting has the node's name and the time of the service's start.
     last = {answer.body for answer in client.answers()[-20:] if answer.body}
-    if lost:
-        return f"{lost} of {len(lab.nodes)} nodes reset", others
+    if _lost(lab):
+        return _lost(lab), others
     if last != {greeting}:
         return "the service restarted" if last else "the service is down", others
     return "", others
@@ -51,22 +58,56 @@ def _healthy(lab: testbed.Lab, who: Contender, snapshot: Snapshot) -> Iterator[s
         yield greeting
 
 
-def silences(lab: testbed.Lab, who: Contender, snapshot: Snapshot) -> Survival:
-    """The service's node is cut off from the others for ever longer, until that has an effect."""
-    lab.note(f"round: {who.name}, silences")
-    sides = [[who.victim.name], [node.name for node in lab.nodes if node is not who.victim]]
+def _sides(lab: testbed.Lab, who: Contender) -> list[list[str]]:
+    return [[who.victim.name], [node.name for node in lab.nodes if node is not who.victim]]
+
+
+def _without_move(lab: testbed.Lab, who: Contender, snapshot: Snapshot) -> Longest:
+    """One cluster gets ever longer silences, until one has an effect."""
     forgiven_s: float = 0
     with _healthy(lab, who, snapshot) as greeting:
         for seconds in who.silences_s:
             for _ in range(who.silence_tries):
                 # The next cut falls anywhere between two heartbeats.
                 after_s = who.silence_after_s + random.uniform(0, 0.1)
-                trouble, others = _trouble(lab, who, sides, seconds, after_s, greeting)
+                trouble, others = _trouble(lab, who, _sides(lab, who), seconds, after_s, greeting)
                 if trouble or others:
-                    return Survival(who.name, forgiven_s,
-                                    f"at {seconds} s {trouble or 'another node answered'}")
+                    return Longest(forgiven_s,
+                                   f"at {seconds} s {trouble or 'another node answered'}")
             forgiven_s = seconds
-    return Survival(who.name, forgiven_s, "no longer one was tried")
+    return Longest(forgiven_s)
+
+
+def _resets(lab: testbed.Lab, who: Contender, snapshot: Snapshot, seconds: float) -> str:
+    """Restores the cluster, so that the silent node has the service.  Returns the failure."""
+    with _healthy(lab, who, snapshot):
+        lab.networks.interrupt(seconds, *_sides(lab, who))
+        end = time.monotonic() + RESET_S
+        while time.monotonic() < end and not _lost(lab):
+            time.sleep(0.2)
+    return _lost(lab) and f"at {seconds} s {_lost(lab)}"
+
+
+def _without_reset(lab: testbed.Lab, who: Contender, snapshot: Snapshot, good_s: float) -> Longest:
+    """Long steps up to the first reset, and then the contender's own steps below that one."""
+    failure, bad_s = "", math.inf
+    for steps in (LONG_SILENCES_S, who.silences_s):
+        for seconds in steps:
+            if not good_s < seconds < bad_s:
+                continue
+            if found := _resets(lab, who, snapshot, seconds):
+                failure, bad_s = found, seconds
+            else:
+                good_s = seconds
+    return Longest(good_s, failure)
+
+
+def silences(lab: testbed.Lab, who: Contender, snapshot: Snapshot) -> Silences:
+    """The service's node is cut off from the others."""
+    lab.note(f"round: {who.name}, silences")
+    unmoved = _without_move(lab, who, snapshot)
+    return Silences(who.name, unmoved,
+                    unmoved if _lost(lab) else _without_reset(lab, who, snapshot, unmoved.seconds))
 
 
 def play(lab: testbed.Lab, who: Contender, snapshot: Snapshot) -> Survival:

@@ -3,7 +3,9 @@
 import collections
 import os
 import subprocess
+from collections.abc import Callable
 from pathlib import Path
+from typing import TypeVar
 
 from lab import qemu, sandbox, testbed
 from lab.errors import LabError
@@ -11,9 +13,11 @@ from lab.snapshot import Snapshot
 
 from . import contender, outages, takeover
 from .contender import Contender
-from .figures import Round, Survival
+from .figures import Longest, Round, Silences, Survival
 
 ATTEMPTS = 3
+UNMEASURED = "not measured: it was unhealthy without an outage"
+Found = TypeVar("Found")
 
 
 def machines(lab: testbed.Lab) -> str:
@@ -61,16 +65,23 @@ class Series:
                 break
         return Round(who.name, fault, {})
 
-    def survive(self, who: Contender, one_node: bool = False) -> Survival:
-        play = outages.silences if one_node else outages.play
-        what = "silences of one node" if one_node else "outages of all networks"
+    def survive(self, who: Contender) -> Survival:
+        return (self._search(who, outages.play, "outages of all networks")
+                or Survival(who.name, 0, UNMEASURED))
+
+    def silences(self, who: Contender) -> Silences:
+        return (self._search(who, outages.silences, "silences of one node")
+                or Silences(who.name, Longest(0, UNMEASURED), Longest(0, UNMEASURED)))
+
+    def _search(self, who: Contender, play: Callable[[testbed.Lab, Contender, Snapshot], Found],
+                what: str) -> Found | None:
         for _ in range(ATTEMPTS if who in self._clusters else 0):
             self.say(f"{who.name}: {what}")
             try:
                 return play(self.lab, who, self._clusters[who])
             except takeover.Unhealthy as err:
                 self._repeat(who, err)
-        return Survival(who.name, 0, "not measured: it was unhealthy without an outage")
+        return None
 
     def _boot(self, stage: str) -> Snapshot:
         for node in self.lab.nodes:

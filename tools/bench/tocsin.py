@@ -106,7 +106,7 @@ class Isolating(Tocsin):
     def form(self, lab: testbed.Lab) -> None:
         super().form(lab)
         ours = cluster.Cluster(lab, "", {})
-        lab.wait(f"gates on {self.victim}", lambda: ours.mode(self.victim) == "gates", 60)
+        lab.wait(f"gates on {self.victim}", lambda: ours.mode(self.victim) == "purge", 60)
 
 
 class Pair(Tocsin):
