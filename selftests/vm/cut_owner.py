@@ -127,7 +127,8 @@ class CutOwner:
                        f"/opt/writer {HOST} {port} {PLAIN} {self.store.device(self.owner, 'san')} "
                        "/srv/rows/data && sleep 4", PATIENCE_S)
         self.lab.wait("all writers", lambda: self._changed(before) == set(before), PATIENCE_S)
-        check(self.site.mode(self.owner) == "gates", "the owner would not be isolated")
+        # The mount of NFS rules out a purge.
+        self.lab.wait("the mode gates", lambda: self.site.mode(self.owner) == "gates", 60, every=1)
 
     def _fill_queue(self):
         self.owner.put(FLOOD.encode(), "/opt/flood", 0o755)

@@ -75,7 +75,8 @@ class Outages:
         self.play.cluster = form(self.lab)
         self.play.make()
         found = self.play.cluster.mode(self.lab.nodes[0])
-        check(found == "gates", f"the owner's mode is {found}")
+        check(found == ("purge" if self.kind == "replicas" else "gates"),
+              f"the owner's mode is {found}")
 
     def _lives(self):
         """What a reset or a restart would change."""

@@ -78,7 +78,7 @@ class Routed:
     def restart_router(self, family):
         """The nodes must find the router anew from behind their gates."""
         owner, before = self._served(), self._lives()
-        check(self.cluster.mode(owner) == "gates", json.dumps(self.cluster.status(owner)))
+        check(self.cluster.mode(owner) == "purge", json.dumps(self.cluster.status(owner)))
         events = f"/sys/fs/cgroup/system.slice/*/pkg-{WEB}/cgroup.events"
         self.router.power_off()
         self.lab.wait("the freeze", lambda: "frozen 1" in owner.run(f"cat {events}").out, 60, 1)

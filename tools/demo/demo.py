@@ -67,10 +67,12 @@ class Demo:
         self.gap = None
         self._load = self._spent = None
         self.deed = ""
-        text = cluster_file(lab)
+        text, package = cluster_file(lab), read("web.pkg")
         if isolates:
             text = text.replace("ISOLATION_TIMEOUT 0\n", "")
-        self.cluster = cluster.Cluster(lab, text, {"web.pkg": read("web.pkg")})
+            # This rules out a purge, which would succeed only if lockhttpd froze between two beats.
+            package = package.replace("auto_run ", "unconfined yes\nauto_run ")
+        self.cluster = cluster.Cluster(lab, text, {"web.pkg": package})
 
     # -- talking ---------------------------------------------------------
 
