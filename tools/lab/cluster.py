@@ -100,8 +100,9 @@ class Cluster:
         return [n["name"] for n in status["nodes"] if n["state"] == "running"]
 
     def mode(self, node):
-        """What the node does without a quorum: gates, idle or reset."""
-        return (self.status(node) or {}).get("isolation", {}).get("mode")
+        """What the node does without a quorum: gates, purge, idle or reset."""
+        isolation = (self.status(node) or {}).get("isolation", {})
+        return "purge" if isolation.get("can_purge") else isolation.get("mode")
 
     def package(self, node, name):
         status = self.status(node) or {"packages": []}
