@@ -12,6 +12,9 @@ _tocsin_values() {
 	DRIVE) timeout 2 tocsin cmtape list | awk '/^cmcld does/ { exit }
 		NR > 1 && /^[^ ]/ { print $1 }' ;;
 	COMMAND) tocsin help | sed -n 's/^  \([a-z]\{1,\}\) .*/\1/p' ;;
+	TOPIC)
+		printf '%s\n' problems keywords events
+		tocsin help problems; tocsin help keywords; tocsin help events ;;
 	CLASS) echo "${2//$'\n'/ }" | sed -n 's/.*Classes: \([^.]*\)\..*/\1/p' | tr ' ' '\n' ;;
 	DAEMON) sed -n 's/^  DAEMON *//p' <<<"$2" | tr -d , | tr ' ' '\n' ;;
 	FORMAT)
@@ -60,7 +63,9 @@ _tocsin() {
 			tr '|' '\n' | cut -d ' ' -f 1)
 	fi
 	if [ "$command" = tocsin ]; then
-		kinds=COMMAND
+		kinds='COMMAND help'
+	elif [ "$command" = help ]; then
+		kinds='COMMAND TOPIC'
 	elif [ -z "$kinds" ] && [[ $current == -* ]]; then
 		kinds=$(sed -n '/^  -/{ s/^  //; s/  .*//; p; }' <<<"$help" |
 			grep -oE -- '(^|[ ,])--?[A-Za-z][a-z-]*' | tr -d ' ,' | sort -u)$'\n--help'

@@ -11,7 +11,7 @@
 #include <lock/lock.h>
 
 /* A row without a name is a heading. */
-static const struct {
+static const struct command {
 	const char *name;
 	const char *summary;
 	int (*main)(int argc, char **argv);
@@ -24,19 +24,18 @@ static const struct {
 };
 
 #define COMMANDS (sizeof(commands) / sizeof(commands[0]))
-#define COLUMNS 80
 
 static void verbs_list(FILE *out)
 {
-	fprintf(out, "usage: tocsin VERB [OPTION...] [NAME...]\n       tocsin COMMAND [OPTION...]\n"
-		"       COMMAND [OPTION...]\n\n"
-		"Administers a Tocsin cluster.\n\nVerbs, each a short way to call a command:\n");
 	for (const struct cmd_verb *verb = cmd_verbs; verb->name; verb++)
 		fprintf(out, "  %-14s %s\n", verb->name, verb->summary);
 }
 
 static int help(void)
 {
+	printf("usage: tocsin VERB [OPTION...] [NAME...]\n       tocsin help [NAME]\n"
+	       "       tocsin COMMAND [OPTION...]\n       COMMAND [OPTION...]\n\n"
+	       "Administers a Tocsin cluster.\n\nVerbs, each a short way to call a command:\n");
 	verbs_list(stdout);
 	for (size_t i = 0; i < COMMANDS; i++) {
 		if (commands[i].name)
@@ -44,43 +43,63 @@ static int help(void)
 		else
 			printf("\n%s:\n", commands[i].summary);
 	}
-	printf("\ntocsin VERB --help and COMMAND --help say more, with examples.\n");
+	printf("\ntocsin help NAME explains a verb, command, problem, keyword or event. The names\n"
+	       "problems, keywords and events list those.\n");
 	return CMD_OK;
 }
 
-/* The commands are only named, so that the verbs stay on the screen. */
+/* Leaves out the commands, so that the verbs stay on the screen. */
 static int brief_help(void)
 {
-	int column = COLUMNS;
-
+	fprintf(stderr, "usage: tocsin VERB [OPTION...] [NAME...]\n\n");
 	verbs_list(stderr);
-	fprintf(stderr, "\nCommands, which tocsin help explains:");
-	for (size_t i = 0; i < COMMANDS; i++) {
-		if (!commands[i].name)
-			continue;
-		if (column + (int)strlen(commands[i].name) >= COLUMNS)
-			column = fprintf(stderr, "\n ");
-		column += fprintf(stderr, " %s", commands[i].name);
-	}
-	fputc('\n', stderr);
+	fprintf(stderr, "\ntocsin help NAME explains a verb, problem, keyword or event.\n"
+		"tocsin help also lists cmviewcl and the other commands.\n");
 	return CMD_USAGE;
+}
+
+static const struct command *command_find(const char *name)
+{
+	for (size_t i = 0; i < COMMANDS; i++)
+		if (commands[i].name && !strcmp(commands[i].name, name))
+			return &commands[i];
+	return NULL;
+}
+
+static int run(int argc, char **argv);
+
+static int explain(int count, char **names)
+{
+	const struct cmd_verb *verb;
+
+	if (count > 1)
+		return cmd_usage_error("help takes one name");
+	if (!count || !strcmp(*names, "help") || **names == '-')
+		return help();
+	if (command_find(*names))
+		return run(2, (char *[]){ *names, (char *)"--help", NULL });
+	verb = cmd_verb_find(*names);
+	if (verb)
+		cmd_verb_run(verb, 2, (char *[]){ *names, (char *)"--help", NULL }, run);
+	return cmd_verb_explain(*names, verb);
 }
 
 static int run(int argc, char **argv)
 {
 	const struct cmd_verb *verb = cmd_verb_find(argv[0]);
+	const struct command *command = command_find(argv[0]);
 
 	if (verb)
 		return cmd_verb_run(verb, argc, argv, run);
-	for (size_t i = 0; i < COMMANDS; i++) {
-		if (commands[i].name && !strcmp(commands[i].name, argv[0])) {
-			cmd_name = commands[i].name;
-			cmd_workdir_begin();
-			return commands[i].main(argc, argv);
-		}
+	if (!strcmp(argv[0], "help"))
+		return explain(argc - 1, argv + 1);
+	if (!command) {
+		cmd_error("there is no command '%s'", argv[0]);
+		return brief_help();
 	}
-	cmd_error("there is no command '%s'", argv[0]);
-	return brief_help();
+	cmd_name = command->name;
+	cmd_workdir_begin();
+	return command->main(argc, argv);
 }
 
 /* As "head" does when it has enough.  Where SIGPIPE is not ignored, that ends us in silence. */
@@ -106,12 +125,7 @@ int main(int argc, char **argv)
 		argv++;
 		if (!argc)
 			return brief_help();
-		if (argc == 2 && !strcmp(argv[0], "help") && strcmp(argv[1], "help")) {
-			argv[0] = argv[1];
-			argv[1] = (char *)"--help";
-		}
-		if (!strcmp(argv[0], "help") || !strcmp(argv[0], "--help") ||
-		    !strcmp(argv[0], "-h"))
+		if (!strcmp(argv[0], "--help") || !strcmp(argv[0], "-h"))
 			return help();
 		if (!strcmp(argv[0], "--version"))
 			argv[0] = (char *)"cmversion";

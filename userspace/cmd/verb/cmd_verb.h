@@ -33,4 +33,11 @@ const struct cmd_verb *cmd_verb_find(const char *name);
 /* @argv[0] is the verb. Return: the exit status. */
 int cmd_verb_run(const struct cmd_verb *verb, int argc, char **argv, cmd_runner_t runner);
 
+/**
+ * cmd_verb_explain - print each problem, keyword and event of this name, or one of their lists
+ * @known: a verb of this name has been explained already
+ * Return: the exit status; CMD_USAGE after a message with similar names.
+ */
+int cmd_verb_explain(const char *typed, bool known);
+
 #endif

@@ -105,5 +105,7 @@ void event_tie_note(const char *text);
 /* The journal's catalog, and events.rst. */
 void event_catalog_write(FILE *out);
 void event_messages_write(FILE *out);
+/* Explains one kind at a terminal. */
+void event_kind_write(FILE *out, const struct event_kind *kind);
 
 #endif

@@ -66,14 +66,30 @@ static void heading_write(FILE *out, const char *title, char underline)
 	fputc('\n', out);
 }
 
-/* One field of a field list of reStructuredText. */
-static void field_write(FILE *out, const char *name, const char *value)
+/* Writes one field. With the @mark ":" it belongs to a field list of reStructuredText. */
+static void field_write(FILE *out, const char *mark, const char *name, const char *value)
 {
 	char text[1024];
 
 	plain(text, sizeof(text), value);
-	fprintf(out, ":%s:\n", name);
+	fprintf(out, "%s%s:\n", mark, name);
 	wrap(out, "    ", text);
+}
+
+static void fields_write(FILE *out, const char *mark, const struct event_kind *kind)
+{
+	field_write(out, mark, kind->priority == LOG_CRIT ? "Message (critical)" : "Message",
+		    kind->subject);
+	field_write(out, mark, "Meaning", kind->cause);
+	if (*kind->remedy)
+		field_write(out, mark, "What to do", kind->remedy);
+	field_write(out, mark, "Keys", kind->keys);
+}
+
+void event_kind_write(FILE *out, const struct event_kind *kind)
+{
+	fprintf(out, "%s: an event in the journal (MESSAGE_ID=%s)\n", kind->what, kind->id);
+	fields_write(out, "  ", kind);
 }
 
 static void message_write(FILE *out, const struct event_kind *kind)
@@ -81,12 +97,7 @@ static void message_write(FILE *out, const struct event_kind *kind)
 	fprintf(out, "\n.. _event-%s:\n", kind->what);
 	heading_write(out, kind->what, '~');
 	fputc('\n', out);
-	field_write(out, kind->priority == LOG_CRIT ? "Message (critical)" : "Message",
-		    kind->subject);
-	field_write(out, "Meaning", kind->cause);
-	if (*kind->remedy)
-		field_write(out, "What to do", kind->remedy);
-	field_write(out, "Keys", kind->keys);
+	fields_write(out, ":", kind);
 	fprintf(out, ":MESSAGE_ID: `%s`\n", kind->id);
 }
 

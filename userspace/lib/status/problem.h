@@ -72,6 +72,11 @@ enum problem_severity problem_worst(const json_t *list, const char *kind, const 
 /* Is @problem one of the package @name, of its replicas, or of a package that it waits for? */
 bool problem_concerns(const json_t *problem, const json_t *status, const char *name);
 
+/* Return: the id of the kind of problem with this number; NULL for the one after the last. */
+const char *problem_kind_name(size_t index);
+/* Explains that kind at a terminal. */
+void problem_kind_print(FILE *out, size_t index);
+
 /* Writes Documentation/reference/problems.rst. */
 void problem_page_print(FILE *out);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The table of problems as a page of the manual. */
+/* The table of problems as text: a page of the manual, and the entries of "tocsin help". */
 #include "problem_private.h"
 
 #include <ctype.h>
@@ -51,6 +51,24 @@ static void paragraph(FILE *out, const struct problem_row *row, const char *labe
 		}
 	}
 	fprintf(out, "%s\n%s", quote, *label ? "" : "\n");
+}
+
+const char *problem_kind_name(size_t index)
+{
+	return problem_table[index].id;
+}
+
+void problem_kind_print(FILE *out, size_t index)
+{
+	const struct problem_row *row = &problem_table[index];
+
+	fprintf(out, "%s: a problem of a %s (%s)\n", row->id, row->kind,
+		problem_severity_name(row->severity));
+	paragraph(out, row, "", row->meaning, "");
+	paragraph(out, row, "Sentence: ", row->text, "");
+	paragraph(out, row, "Remedy:   ", row->remedy, "");
+	paragraph(out, row, "Command:  ", row->command, "");
+	paragraph(out, row, "Takeover: ", problem_takeovers[row->takeover].meaning, "");
 }
 
 void problem_page_print(FILE *out)

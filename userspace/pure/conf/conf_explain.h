@@ -22,4 +22,12 @@ void conf_explain_keyword(const char *name, char buf[CONF_COMMENT_MAX]);
  */
 int conf_explain_file(const char *kind, struct conf *scratch, char *buf, size_t size);
 
+/* Return: the keyword with this number, counted through all files; NULL after the last one. */
+const char *conf_explain_name(size_t index);
+/* Writes file, meaning, range and default of that keyword. @scratch is overwritten. */
+void conf_explain_entry(size_t index, struct conf *scratch, char *buf, size_t size);
+
+/* May @typed be a misspelling of @name? */
+bool conf_explain_is_near(const char *typed, const char *name);
+
 #endif

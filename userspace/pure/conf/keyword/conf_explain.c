@@ -120,20 +120,75 @@ void conf_explain_keyword(const char *name, char buf[CONF_COMMENT_MAX])
 	conf_fill(&out, "# ", conf_meanings[keyword->tag].does);
 }
 
+static void explain_with_default(const struct conf_keyword *keyword, const struct conf *empty,
+				 const char *prefix, struct conf_out *out)
+{
+	char usual[CONF_NAME_MAX + 1];
+	struct conf_out value = conf_out_start(usual, sizeof(usual));
+
+	conf_usual_print(keyword, empty, &value);
+	explain(keyword, usual, prefix, out);
+}
+
+/* Return: the keyword with this number among those that files may have, or NULL. */
+static const struct conf_keyword *keyword_at(size_t index, int *type)
+{
+	for (*type = 0; *type < CONF_FILES; ++*type) {
+		size_t count;
+		const struct conf_keyword *table = conf_keywords(*type, &count);
+
+		for (size_t i = 0; i < count; i++)
+			if (!(table[i].flags & CONF_HIDDEN) && !index--)
+				return &table[i];
+	}
+	return NULL;
+}
+
+const char *conf_explain_name(size_t index)
+{
+	int type;
+	const struct conf_keyword *keyword = keyword_at(index, &type);
+
+	return keyword ? conf_keyword_shown(keyword) : NULL;
+}
+
+void conf_explain_entry(size_t index, struct conf *scratch, char *buf, size_t size)
+{
+	static const char *const files[CONF_FILES] = {
+		[CONF_FILE_CLUSTER] = ": a keyword of the cluster file\n",
+		[CONF_FILE_PACKAGE] = ": a keyword of a package file\n",
+		[CONF_FILE_TAPES] = ": a keyword of the tape file\n",
+	};
+	struct conf_out out = conf_out_start(buf, size);
+	int type;
+	const struct conf_keyword *keyword = keyword_at(index, &type);
+
+	core_assert(keyword);
+	conf_init(scratch);
+	conf_package_init(scratch->package);
+	conf_out_text(&out, conf_keyword_shown(keyword));
+	conf_out_text(&out, files[type]);
+	explain_with_default(keyword, scratch, "   ", &out);
+}
+
+bool conf_explain_is_near(const char *typed, const char *name)
+{
+	size_t most = 1 + strlen(name) / 5;
+
+	return conf_keyword_distance(typed, strlen(typed), name, most) <= most;
+}
+
 static void entry_print(const struct conf_keyword *keyword, const struct conf *empty,
 			struct conf_out *out)
 {
 	static const char blanks[] = "        ";
 	size_t indent = 2 * (size_t)conf_store_depth(keyword);
-	char usual[CONF_NAME_MAX + 1];
-	struct conf_out value = conf_out_start(usual, sizeof(usual));
 
-	conf_usual_print(keyword, empty, &value);
 	conf_out_text(out, out->used ? "\n" : "");
 	conf_out_bytes(out, blanks, indent);
 	conf_out_text(out, conf_keyword_shown(keyword));
 	conf_out_text(out, "\n");
-	explain(keyword, usual, blanks + strlen(blanks) - indent - 4, out);
+	explain_with_default(keyword, empty, blanks + strlen(blanks) - indent - 4, out);
 }
 
 int conf_explain_file(const char *kind, struct conf *scratch, char *buf, size_t size)
