@@ -30,6 +30,7 @@ struct conf_probe {
 	enum conf_probe_type type;
 	char host[256];
 	u16 port;
+	bool tls;
 	char path[512];
 };
 

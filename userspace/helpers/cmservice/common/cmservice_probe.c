@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One health probe. It runs in a child, so that the timeout covers name resolution, too. */
 #include "cmservice.h"
+#include "cmservice_tls.h"
 
 #include <base/base_phrase.h>
 #include <base/child_start.h>
@@ -59,12 +60,25 @@ static bool http_get(const struct attempt *attempt, int fd)
 	const struct conf_probe *probe = &attempt->probe;
 	bool six = strchr(probe->host, ':');
 	char head[sizeof("HTTP/1.1 200")] = "";
+	char request[sizeof(probe->path) + sizeof(probe->host) + 80];
+	const char *fault = NULL;
 	u64 status;
 
 	signal(SIGPIPE, SIG_IGN);
-	dprintf(fd, "GET %s HTTP/1.0\r\nHost: %s%s%s:%u\r\nUser-Agent: tocsin-probe\r\n\r\n",
-		probe->path, six ? "[" : "", probe->host, six ? "]" : "", probe->port);
-	if (recv(fd, head, sizeof(head) - 1, MSG_WAITALL) < 0 || strncmp(head, "HTTP/1.", 7) ||
+	base_str_print(request, sizeof(request),
+		       "GET %s HTTP/1.0\r\nHost: %s%s%s:%u\r\nUser-Agent: tocsin-probe\r\n\r\n",
+		       probe->path, six ? "[" : "", probe->host, six ? "]" : "", probe->port);
+	if (probe->tls) {
+		fault = service_tls_ask(fd, probe->host, request, head, sizeof(head) - 1);
+	} else {
+		dprintf(fd, "%s", request);
+		recv(fd, head, sizeof(head) - 1, MSG_WAITALL);
+	}
+	if (fault) {
+		dprintf(attempt->why_fd, "TLS: %s", fault);
+		return false;
+	}
+	if (strncmp(head, "HTTP/1.", 7) ||
 	    base_str_u64(head + strlen("HTTP/1.1 "), 100, 999, &status)) {
 		dprintf(attempt->why_fd, "no HTTP response");
 		return false;

@@ -506,7 +506,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		.absent = N(CONF_SERVICE_CRASH_S) "s" },
 	[CONF_TAG_PROBE] = {
 		"A check that finds a service that hangs. It passes with an HTTP status of 200 "
-		"to 399, an accepted connection, or exit status 0." },
+		"to 399, an accepted connection, or exit status 0. With https the certificate is "
+		"not verified." },
 	[CONF_TAG_PROBE_INTERVAL] = {
 		"The time from the end of one probe to the next.",
 		.absent = N(CONF_PROBE_INTERVAL_S) "s" },

@@ -62,13 +62,14 @@ int conf_probe_parse(const char *text, size_t length, struct conf_probe *probe)
 	*probe = (struct conf_probe){ .type = CONF_PROBE_COMMAND, .path = "/" };
 	if (skip_word(&s, "/"))
 		return 0;
-	probe->type = skip_word(&s, "http://") ? CONF_PROBE_HTTP : CONF_PROBE_TCP;
+	probe->tls = skip_word(&s, "https://");
+	probe->type = probe->tls || skip_word(&s, "http://") ? CONF_PROBE_HTTP : CONF_PROBE_TCP;
 	if ((probe->type == CONF_PROBE_TCP && !skip_word(&s, "tcp://")) || !skip_host(&s, probe))
 		return -EINVAL;
 	if (skip_word(&s, ":"))
 		probe->port = (u16)skip_number(&s, UINT16_MAX);
 	else if (probe->type == CONF_PROBE_HTTP)
-		probe->port = 80;
+		probe->port = probe->tls ? 443 : 80;
 	if (probe->type == CONF_PROBE_HTTP && skip_word(&s, "/")) {
 		/* The characters of a path and query in RFC 3986. */
 		size_t rest = skip_name(&s, "-._~%!$&'()*+,;=:@/?");
@@ -215,8 +216,8 @@ const char *conf_service_allowed(const struct conf_keyword *keyword)
 	case CONF_TAG_FENCE_PARAM:
 		return "NAME=VALUE, up to 1023 bytes; NAME has letters, digits, - and _";
 	case CONF_TAG_PROBE:
-		return "up to 511 bytes: http://HOST[:PORT][/PATH], tcp://HOST:PORT, or a command "
-		       "with its absolute path (for HTTPS: /usr/bin/curl -fsS URL)";
+		return "up to 511 bytes: http[s]://HOST[:PORT][/PATH], tcp://HOST:PORT, or a "
+		       "command with its absolute path";
 	case CONF_TAG_MEMORY_LIMIT:
 		return "a whole number with M, G or T; at least 8M";
 	case CONF_TAG_CPU_LIMIT:
