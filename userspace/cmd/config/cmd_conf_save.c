@@ -27,6 +27,39 @@ static const char *below(const char *directory, const char *name, char path[BASE
 	return path;
 }
 
+static bool has_suffix(const char *name, const char *suffix)
+{
+	return !strcmp(strrchr(name, '.') ?: "", suffix);
+}
+
+static int is_visible(const struct dirent *entry)
+{
+	return *entry->d_name != '.';
+}
+
+static bool is_package_file(const char *name)
+{
+	return has_suffix(name, ".pkg") || has_suffix(name, ".conf");
+}
+
+/* Calls @visit with the path of each entry of @directory, until it fails. */
+static int files_walk(const char *directory, int (*visit)(const char *path, void *arg), void *arg)
+{
+	char path[BASE_PATH_MAX];
+	struct dirent **entries;
+	int count = scandir(directory, &entries, is_visible, versionsort), code = CMD_OK;
+
+	if (count < 0)
+		return cmd_error("%s: %s; name a directory that cmgetconf --save has written",
+				 directory, strerror(errno));
+	for (int i = 0; i < count; i++) {
+		code = code ?: visit(below(directory, entries[i]->d_name, path), arg);
+		free(entries[i]);
+	}
+	free(entries);
+	return code;
+}
+
 /* ---- save ---- */
 
 /* @listed: the paths that @list has, in hexadecimal */
@@ -82,7 +115,7 @@ static unsigned int scripts_list(const struct conf *conf, FILE *list)
 	return listing.files;
 }
 
-static int scripts_save(const struct conf *conf, const char *directory, unsigned int *count)
+int cmd_conf_save_scripts(const struct conf *conf, const char *directory, unsigned int *count)
 {
 	char archive[BASE_PATH_MAX], names[BASE_PATH_MAX];
 	const char *const argv[] = {
@@ -101,6 +134,7 @@ static int scripts_save(const struct conf *conf, const char *directory, unsigned
 	code = child_exec(&tar, argv, NULL);
 	free(tar.output);
 	unlink(names);
+	chmod(archive, 0600);
 	if (code == CHILD_CANNOT)
 		return cmd_error("tar cannot be run: install it");
 	return code ? cmd_error("%s: %s", archive, code < 0 ? strerror(-code) : tar.said) : CMD_OK;
@@ -115,36 +149,113 @@ static int format_save(const char *directory)
 	return err ? cmd_error("%s: %s", path, strerror(-err)) : CMD_OK;
 }
 
-static int publish(const char *temporary, const char *directory)
+static bool is_directory(const char *path)
 {
-	int fd = open(temporary, O_RDONLY | O_CLOEXEC), code = CMD_OK;
+	struct stat status;
 
-	if (fd < 0 || syncfs(fd) || rename(temporary, directory) || syncfs(fd))
-		code = cmd_error("%s: %s; name a new directory", directory, strerror(errno));
+	return !stat(path, &status) && S_ISDIR(status.st_mode);
+}
+
+/* Moves a file or a tree into the directory @into, and replaces only files of the same name. */
+static int merge(const char *path, void *into)
+{
+	char target[BASE_PATH_MAX];
+
+	below(into, strrchr(path, '/') + 1, target);
+	if (is_directory(path) && is_directory(target))
+		return files_walk(path, merge, target);
+	return rename(path, target) ? cmd_error("%s: %s", target, strerror(errno)) : CMD_OK;
+}
+
+/* Hides a package file that the directory @fresh lacks. It may be somebody's only copy. */
+static int stale_hide(const char *path, void *fresh)
+{
+	const char *name = strrchr(path, '/') + 1;
+	char other[BASE_PATH_MAX];
+
+	if (!is_package_file(name) || !access(below(fresh, name, other), F_OK))
+		return CMD_OK;
+	base_str_print(other, sizeof(other), "%.*s.%s.old", (int)(name - path), path, name);
+	if (rename(path, other))
+		return cmd_error("%s: %s", path, strerror(errno));
+	printf("%s is no part of this configuration, and is renamed to %s\n", path, other);
+	return CMD_OK;
+}
+
+/* Puts the files of @temporary into a directory that exists, such as a checkout of git. */
+static int update(const char *temporary, const char *directory)
+{
+	char packages[BASE_PATH_MAX], fresh[BASE_PATH_MAX];
+
+	below(temporary, SAVED_PACKAGES, fresh);
+	if (is_directory(below(directory, SAVED_PACKAGES, packages)) &&
+	    files_walk(packages, stale_hide, fresh))
+		return CMD_FAILED;
+	/* The packages are first: a cluster file without them would ask for their deletion. */
+	if (merge(fresh, (void *)directory) || files_walk(temporary, merge, (void *)directory))
+		return CMD_FAILED;
+	cmd_conf_directory_remove(temporary);
+	return CMD_OK;
+}
+
+static int publish(const char *temporary, const char *directory, bool exists)
+{
+	int fd = open(temporary, O_RDONLY | O_CLOEXEC), code;
+
+	if (fd < 0 || syncfs(fd) || (!exists && rename(temporary, directory)))
+		code = cmd_error("%s: %s", directory, strerror(errno));
+	else
+		code = exists ? update(temporary, directory) : CMD_OK;
+	if (!code && syncfs(fd))
+		code = cmd_error("%s: %s", directory, strerror(errno));
 	if (fd >= 0)
 		close(fd);
+	return code;
+}
+
+/* Refuses a directory that has the files of another cluster. */
+static int owner_check(const struct conf *conf, const char *directory)
+{
+	struct conf_report *report = calloc(1, sizeof(*report));
+	struct conf *saved = malloc(sizeof(*saved));
+	int code = report && saved ? CMD_OK : cmd_error("out of memory");
+	char path[BASE_PATH_MAX], *text = NULL;
+	ssize_t size = base_file_read(below(directory, CMD_SAVED_CLUSTER, path), CMD_CONF_FILE_MAX,
+				      &text);
+
+	if (!code && size >= 0) {
+		conf_init(saved);
+		conf_parse_cluster(saved, text, (size_t)size, 0, report);
+		if (*saved->cluster.name && strcmp(saved->cluster.name, conf->cluster.name))
+			code = cmd_error("nothing was saved: %s describes cluster %s, not %s", path,
+					 saved->cluster.name, conf->cluster.name);
+	}
+	free(text);
+	free(saved);
+	free(report);
 	return code;
 }
 
 int cmd_conf_save(const struct conf *conf, const char *directory)
 {
 	char temporary[BASE_PATH_MAX], path[BASE_PATH_MAX];
+	bool exists = is_directory(directory);
 	unsigned int scripts = 0;
 
-	if (remote_path(directory, path))
+	if (remote_path(directory, path) || owner_check(conf, directory))
 		return CMD_FAILED;
-	base_str_print(temporary, sizeof(temporary), "%s.XXXXXX", path);
+	base_str_print(temporary, sizeof(temporary), "%s%s.XXXXXX", path, exists ? "/.saving" : "");
 	if (!mkdtemp(temporary))
 		return cmd_error("%s: %s", directory, strerror(errno));
 	/* The cluster file is last, so that what an interruption leaves cannot be restored. */
 	if (cmd_conf_write_packages(conf, below(temporary, SAVED_PACKAGES, path)) ||
 	    cmd_conf_write_tapes(conf, below(temporary, SAVED_TAPES, path)) ||
-	    scripts_save(conf, temporary, &scripts) ||
+	    cmd_conf_save_scripts(conf, temporary, &scripts) ||
 	    cmd_conf_pgconf_save(conf, temporary) || format_save(temporary) ||
 	    cmd_conf_write(conf, NULL, below(temporary, CMD_SAVED_CLUSTER, path)) ||
-	    publish(temporary, directory)) {
+	    publish(temporary, directory, exists)) {
 		cmd_conf_directory_remove(temporary);
-		return cmd_error("nothing was saved");
+		return cmd_error(exists ? "the save is not complete" : "nothing was saved");
 	}
 	printf("cluster %s: generation %llu is saved in %s (packages: %u, scripts: %u)\n",
 	       conf->cluster.name, (unsigned long long)conf->cluster.generation, directory,
@@ -154,17 +265,7 @@ int cmd_conf_save(const struct conf *conf, const char *directory)
 
 /* ---- restore ---- */
 
-static bool has_suffix(const char *name, const char *suffix)
-{
-	return !strcmp(strrchr(name, '.') ?: "", suffix);
-}
-
-static int is_visible(const struct dirent *entry)
-{
-	return *entry->d_name != '.';
-}
-
-static int package_file_take(struct cmd_conf *run, const char *path)
+static int package_file_take(const char *path, void *run)
 {
 	char saved[BASE_PATH_MAX];
 
@@ -183,30 +284,12 @@ static int package_file_take(struct cmd_conf *run, const char *path)
 	return cmd_conf_add_package(run, strdup(path));
 }
 
-static int stray_file_warn(struct cmd_conf *run, const char *path)
+static int stray_file_warn(const char *path, void *unused)
 {
-	if (has_suffix(path, ".pkg") || has_suffix(path, ".conf"))
+	if (is_package_file(path))
 		cmd_error("warning: %s is not read; package files belong into the subdirectory "
 			  SAVED_PACKAGES, path);
 	return CMD_OK;
-}
-
-static int files_walk(struct cmd_conf *run, const char *directory,
-		      int (*visit)(struct cmd_conf *run, const char *path))
-{
-	char path[BASE_PATH_MAX];
-	struct dirent **entries;
-	int count = scandir(directory, &entries, is_visible, versionsort), code = CMD_OK;
-
-	if (count < 0)
-		return cmd_error("%s: %s; name a directory that cmgetconf --save has written",
-				 directory, strerror(errno));
-	for (int i = 0; i < count; i++) {
-		code = code ?: visit(run, below(directory, entries[i]->d_name, path));
-		free(entries[i]);
-	}
-	free(entries);
-	return code;
 }
 
 /* Packages that have no file are deleted. */
@@ -231,13 +314,18 @@ int cmd_conf_restore(struct cmd_conf *run, const char *directory, bool force)
 {
 	static char cluster[BASE_PATH_MAX], tapes[BASE_PATH_MAX];
 	char packages[BASE_PATH_MAX], absolute[BASE_PATH_MAX];
-	int code = files_walk(run, below(directory, SAVED_PACKAGES, packages), package_file_take) ?:
-		   files_walk(run, directory, stray_file_warn);
+	bool has_format = !access(below(directory, SAVED_FORMAT, absolute), F_OK);
+	int code = CMD_OK;
 
+	/* git keeps no empty directory. */
+	if (is_directory(below(directory, SAVED_PACKAGES, packages)) || !has_format)
+		code = files_walk(packages, package_file_take, run);
+	code = code ?: files_walk(directory, stray_file_warn, NULL);
 	run->returning = true;
-	run->saved_earlier = access(below(directory, SAVED_FORMAT, absolute), F_OK) != 0;
 	run->cluster_file = below(directory, CMD_SAVED_CLUSTER, cluster);
-	run->tape_file = below(directory, SAVED_TAPES, tapes);
+	/* Each release has saved a tape file, so a directory without one was written by hand. */
+	run->tape_file = access(below(directory, SAVED_TAPES, tapes), F_OK) ? NULL : tapes;
+	run->saved_earlier = run->tape_file && !has_format;
 	/* Applying the files leaves the working directory. */
 	if (code || remote_path(directory, absolute))
 		return code ?: CMD_FAILED;

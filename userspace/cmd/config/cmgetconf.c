@@ -29,7 +29,7 @@ static const struct cmd_help help = {
 	"                 take this configuration of the history instead of the installed one\n"
 	"  --save DIRECTORY\n"
 	"                 all files, the packages' scripts and the settings of cmpgconf, into\n"
-	"                 a new directory; for cmdeploycl --restore and cmapplyconf --restore\n"
+	"                 a directory; for cmdeploycl --restore and cmapplyconf --restore\n"
 	"  -c CLUSTER     fail unless the cluster has this name\n"
 	"  -v [LEVEL]     print notes also without a terminal; LEVEL is a number, and ignored\n"
 	"  -K             accepted for compatibility\n",
