@@ -40,6 +40,12 @@ VERBS = (
     Row("logs PKG", "tocsin logs $package"),
     Row("check PKG", "tocsin check $package"),
     Row("check", "tocsin check", once=True),
+    Row("make PKG", "tocsin make spare --command /bin/true"),
+    Row("save", "tocsin save saved", once=True),
+    Row("apply -t DIR", "tocsin apply -t saved", before="tocsin save saved", once=True),
+    Row("undo --list", "tocsin undo --list"),
+    Row("copy PKG", "tocsin copy $package"),
+    _change("maintain PKG", "tocsin maintain $package", after="tocsin maintain --end $package"),
     _change("stop PKG", STOP, after=START),
     _change("start PKG", START, before=STOP),
     _change("restart PKG", "tocsin restart $package"),
@@ -52,6 +58,8 @@ VERBS = (
     _change("standby NODE", "tocsin standby $here", after=RETURN, once=True),
     _change("stop -f NODE", "tocsin stop -f $here", after=RETURN, once=True),
 )
+# These change the machines of a scene, need a unit that can reload, or are timed as a command.
+UNTIMED = {"deploy", "add", "retire", "patch", "reload", "delete"}
 # Gives a package file a priority that it has not had.
 REPRIORITIZE = b"""echo >>edits
 sed -i -e /^priority/d -e "\\$a priority $(wc -l <edits)" "$1"
@@ -61,7 +69,7 @@ sed -i -e /^priority/d -e "\\$a priority $(wc -l <edits)" "$1"
 def untimed_verbs(node):
     """The verbs of "tocsin help" that have no row."""
     verbs = set(re.findall(r"^  (\w+)  ", node.run("tocsin help | sed '/^  cm/,$d'").out, re.M))
-    return sorted(verbs - {"help"} - {row.name.split()[0] for row in VERBS})
+    return sorted(verbs - UNTIMED - {row.name.split()[0] for row in VERBS})
 
 
 def _get(node, path):

@@ -101,12 +101,20 @@ ONLINE = ("cmapplyconf [-t] --now [PACKAGE]", "cmapplyconf -f --now -P PACKAGE.p
 VOUCHING = ("cmapplyconf --powered-off NODE", "cmruncl --powered-off NODE")
 # Given by fenced.py.
 FENCE_DRILL = "cmdrill [-f|-t] [--json] --fence NODE [--outlet]"
+# Given by the plays administration/life-with-verbs and nodes-come-and-go.
+LIFE = ("tocsin {deploy|add|retire|make|apply|undo|save|delete|reload|maintain|copy|patch}",
+        "cmdeploycl [-f] [--site east] {--add NODE|--retire NODE}")
 CHANGE_NOTHING = (
     "cmquerycl cmmakepkg cmmigratepkg cmcheckconf cmgetconf cmversion cmgetresource cmeval "
     "stquerycl stcheckconf cmviewcl cmwhy cmreadlog cmcrash cmresserviced cmcompare "
     "cmscancl cmviewconf cmgetpkgenv").split()
 # What the judge takes a verb of tocsin for.
 MEANINGS = {
+    "start --cluster": "cmruncl", "stop --cluster": "cmhaltcl", "delete --cluster": "cmdeleteconf",
+    "delete -f (?=\\w)": "cmdeleteconf -f -p ", "undo": "cmapplyconf --restart --undo",
+    "apply": "cmapplyconf --restart", "patch": "cmdo --rolling",
+    "retire": "cmhaltnode; cmapplyconf; cmkeygen -r; cmdeploycl --retire",
+    r"move( -v)? m2\b": r"cmmovepkg\1 p4",
     r"start(?= node\d$)": "cmrunnode", r"stop(?=( -f)? node\d$)": "cmhaltnode",
     "start": "cmrunpkg", "stop": "cmhaltpkg", "restart": "cmrestartpkg", "move": "cmmovepkg",
     "standby": "cmhaltnode --standby", "edit": "cmapplyconf --restart --edit", "drill": "cmdrill"}
@@ -131,7 +139,7 @@ def meaning(text):
 def unknown(sbin):
     """The commands and flags of these programs that the operator never gives."""
     known = {}
-    for form in [*sum(FORMS.values(), ()), *ONLINE, *VOUCHING, FENCE_DRILL]:
+    for form in [*sum(FORMS.values(), ()), *ONLINE, *VOUCHING, FENCE_DRILL, *LIFE]:
         name, _, rest = form.rpartition("; ")[2].partition(" ")
         known.setdefault(name, set()).update(re.findall(FLAG, rest))
     missing = []
@@ -144,7 +152,7 @@ def unknown(sbin):
         flags = set(re.findall(FLAG, " ".join(rows))) - known.get(name, set())
         missing += [f"{name} {flag}" for flag in sorted(flags)] if name in known else [name]
     verbs = subprocess.check_output([sbin / "tocsin", "help"], text=True).split("\n\n")[2]
-    given = {word for form in sum(FORMS.values(), ()) if "tocsin " in form
+    given = {word for form in sum(FORMS.values(), LIFE) if "tocsin " in form
              for word in re.findall(r"\w+", form)}
     return missing + [f"tocsin {verb}" for verb in re.findall(r"^  (\w+)", verbs, re.M)
                       if verb not in given]

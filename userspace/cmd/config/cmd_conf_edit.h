@@ -12,5 +12,8 @@ int cmd_conf_edit(struct cmd_conf *run, const char *package, bool force);
 /* @settings: ended by one without a text */
 int cmd_conf_set(struct cmd_conf *run, const char *package, const struct conf_setting *settings,
 		 bool force);
+/* Changes one file in @run->conf in that way; for the @compose of cmd_conf_apply_with(). */
+int cmd_conf_set_file(struct cmd_conf *run, const char *package,
+		      const struct conf_setting *settings);
 
 #endif

@@ -42,21 +42,29 @@ static char *change(char *text, const struct request *request, const struct conf
 	return changed;
 }
 
-static int compose(struct cmd_conf *run)
+int cmd_conf_set_file(struct cmd_conf *run, const char *package,
+		      const struct conf_setting *settings)
 {
-	const struct request *request = run->arg;
-	char *text = cmd_conf_text(run->old, request->package);
+	const struct request request = { package, settings };
+	char *text = cmd_conf_text(run->old, package);
 
-	for (const struct conf_setting *each = request->settings; text && each->text; each++)
-		text = change(text, request, each);
+	for (const struct conf_setting *each = settings; text && each->text; each++)
+		text = change(text, &request, each);
 	if (!text)
 		return CMD_FAILED;
-	if (request->package)
+	if (package)
 		conf_parse_modular(run->conf, text, strlen(text), 1, run->report, module_find);
 	else
 		conf_parse_cluster(run->conf, text, strlen(text), 0, run->report);
 	free(text);
 	return CMD_OK;
+}
+
+static int compose(struct cmd_conf *run)
+{
+	const struct request *request = run->arg;
+
+	return cmd_conf_set_file(run, request->package, request->settings);
 }
 
 int cmd_conf_set(struct cmd_conf *run, const char *package, const struct conf_setting *settings,

@@ -100,3 +100,19 @@ const char deploy_server_prepare[] =
 	"sync -f $file\n"
 	"if systemctl -q is-active tocsin-qs; then qs -update >&2; fi\n"
 	"systemctl -q enable --now tocsin-qs\n";
+
+/* The former key tells the cluster's line, which may begin with its name or with its id. */
+const char deploy_server_rekey[] =
+	"file=$(realpath /etc/tocsin/qs_authfile)\n"
+	"text=$(cat \"$file\")\n"
+	"case $text in\n"
+	"*\"$key\"*) ;;\n"
+	"*\"$former\"*)\n"
+	"  cp -p \"$file\" \"$file.new\"\n"
+	"  printf '%s\\n' \"${text%%\"$former\"*}$key${text#*\"$former\"}\" >\"$file.new\"\n"
+	"  sync \"$file.new\"\n"
+	"  mv \"$file.new\" \"$file\"\n"
+	"  sync -f \"$file\" ;;\n"
+	"*) fail \"the cluster's key is not written in $file\" ;;\n"
+	"esac\n"
+	"qs -update >&2\n";

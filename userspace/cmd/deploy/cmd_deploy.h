@@ -8,6 +8,7 @@
  *	$agents		a line for each fence device, with its node and its agent
  *	$key		on a node the text of the key file, on the quorum server its derived key;
  *			empty during the inspection if there is no key yet
+ *	$former		for deploy_server_rekey: the derived key that $key replaces
  */
 #ifndef TOCSIN_CMD_DEPLOY_H
 #define TOCSIN_CMD_DEPLOY_H
@@ -16,5 +17,6 @@ extern const char deploy_node_inspect[];
 extern const char deploy_node_prepare[];
 extern const char deploy_server_inspect[];
 extern const char deploy_server_prepare[];
+extern const char deploy_server_rekey[];
 
 #endif

@@ -92,6 +92,8 @@ void survey_times_choose(const json_t *report, int pause_s, struct survey_times 
 
 /* The fence devices are not in the report, because their parameters may be passwords. */
 void survey_file_print(FILE *out, const struct survey *survey, const struct survey_times *times);
+/* Prints the block of one node of the report. */
+void survey_node_print(FILE *out, const json_t *node, const struct cmd_host *host);
 void survey_lines_print(FILE *out, const char *prefix, json_t *object);
 
 #endif

@@ -158,7 +158,7 @@ static void print_interface(FILE *out, const json_t *interface)
 	}
 }
 
-static void print_node(FILE *out, const json_t *node, const struct cmd_host *host)
+void survey_node_print(FILE *out, const json_t *node, const struct cmd_host *host)
 {
 	const int last = CORE_PATHS_MAX + 1;
 	const json_t *interface;
@@ -206,7 +206,7 @@ void survey_file_print(FILE *out, const struct survey *survey, const struct surv
 	explain(out, "HEARTBEAT_IP");
 	explain(out, "STATIONARY_IP");
 	survey_each(report, "nodes", i, item)
-		print_node(out, item, &survey->hosts.node[i]);
+		survey_node_print(out, item, &survey->hosts.node[i]);
 	survey_each(report, "volume_groups", i, item) {
 		if (!i)
 			fputs("\n# Volume groups. A package can use (vg) what all its nodes see.\n",

@@ -1,181 +1,26 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmdeploycl: from installed machines to a running cluster. */
 #include "cmd.h"
-#include "cmd_admin_role.h"
+#include "cmd_conf_files.h"
 #include "cmd_conf_load.h"
 #include "cmd_conf_save.h"
 #include "cmd_deploy.h"
 #include "cmd_deploy_drill.h"
+#include "cmd_deploy_node.h"
+#include "cmd_deploy_options.h"
 #include "cmd_host_fence.h"
 #include "cmd_setup.h"
 #include "cmd_ssh.h"
-#include "cmd_survey.h"
 
 #include <netdb.h>
 #include <stdlib.h>
 #include <base/base_key.h>
 #include <base/base_option.h>
 #include <base/child.h>
-#include <conf/conf_lun.h>
 #include <unistd.h>
 
 #define CLUSTER_FILE	CMD_ETC "/deployed.ascii"
-#define REPLACE		1000
-#define NO_PAGE		1001
-#define CERTIFICATES	1002
-#define RESTORE		1003
-#define SUDO		1004
-#define ADMIN		1005
-#define PAUSE		1006
 #define SCRIPTS_MAX	(32 << 20)
-#define KEY_FILE_MAX	4096
-#define AGENT_LINE_MAX	(CONF_NAME_MAX + CONF_FENCE_AGENT_MAX + 2)
-#define PAIR_MAX	(CMD_HOST_MAX + CONF_ADDRESS_TEXT_MAX + 2)
-
-static const struct cmd_help help = {
-	.usage = "[-t] [-c NAME] [-q HOST | -L DEVICE] [-w HOW] [--pause SECONDS] [--no-page] "
-		 "[--fence-agent NAME] -n NODE...\n"
-		 "[-t] --replace NODE\n"
-		 "[-t] [--no-page] --restore DIRECTORY",
-	.text =
-	"Makes a running cluster of machines that have Tocsin installed. Run it as root on one\n"
-	"of the nodes; root's ssh to the other hosts must work without a prompt.\n\n"
-	"It inspects all hosts first, and changes nothing if one is not ready. Then each node\n"
-	"gets the key, missing names in /etc/hosts and the kernel's panic settings, and the\n"
-	"quorum server is set up. Last it runs cmquerycl, cmcheckconf, cmapplyconf and\n"
-	"cmruncl. After a failure it can be run again.\n\n"
-	"Then cmom setup opens the web page on TCP port 5303, and prints its addresses and a\n"
-	"first token. If only that fails, the cluster runs and the exit status is 0.\n"
-	"On a terminal it finally offers to run cmdrill --fence for each fence device.\n\n"
-	"--replace prepares a freshly installed machine that has the name and the addresses of\n"
-	"a dead node in the same way, and runs cmrunnode. Run it on another node.\n\n"
-	"--restore prepares the hosts that a saved configuration names, and gives them its\n"
-	"scripts and packages. The result is a new cluster, which is not started.\n\n"
-	"  -n NODE   a node, or NODE=ADDRESS if its name does not resolve; once for each\n"
-	"  -q HOST   the quorum server, or HOST=ADDRESS. Without it, a lock LUN or fence\n"
-	"            devices, two nodes take over from a silent node only by your command\n"
-	"  -L DEVICE the lock LUN, an empty shared disk; repeat it after the -n of a node that\n"
-	"            has another name for it\n"
-	CMD_FENCE_HELP("            ")
-	"  -c NAME   the cluster's name; default: " CMD_CLUSTER_DEFAULT "\n"
-	"  -w HOW    none, local or full: how cmquerycl probes the networks; default: local\n"
-	"  --pause SECONDS\n"
-	"            the longest pause of a machine that its node must survive; a failover\n"
-	"            takes longer than that. Default: the pause of the cloud, if any\n"
-	"  --admin USER\n"
-	"            the page's first token is for USER, who gets the role to act; else it is\n"
-	"            for the user admin, who may only look\n"
-	"  --no-page\n"
-	"            do not run cmom setup\n"
-	"  --certificates DIRECTORY\n"
-	"            the site's own certificates for the page; see cmom --help\n"
-	"  --replace NODE\n"
-	"            the node to bring back, or NODE=ADDRESS for ssh\n"
-	"  --restore DIRECTORY\n"
-	"            what cmgetconf --save has written\n"
-	"  --sudo USER\n"
-	"            log in as USER instead of root, and use sudo there. ssh has the keys of\n"
-	"            the user who has run sudo cmdeploycl. It asks for a password if sudo does.\n"
-	"  -t        only inspect the hosts\n",
-	.examples =
-	"  cmdeploycl -n n1 -n n2 -n n3\n"
-	"  cmdeploycl --admin ann -n n1 -n n2 -n n3\n"
-	"  cmdeploycl -c production -n n1 -n n2=192.168.10.2 -q qshost\n"
-	"  cmdeploycl -n n1 -n n2 -L /dev/mapper/lock\n"
-	"  cmdeploycl --fence-agent fence_ipmilan --fence-file bmc.secret \\\n"
-	"      -n n1 --fence-param ip=10.0.9.1 -n n2 --fence-param ip=10.0.9.2\n"
-	"  cmdeploycl --sudo admin -n n1 -n n2 -n n3\n"
-	"  cmdeploycl --replace n2\n",
-};
-
-/* @key, @server_key: empty while there is no key */
-struct deploy {
-	struct cmd_hosts hosts;
-	struct cmd_sudo sudo;
-	const char *probing;
-	const char *pause;
-	const char *certificates;
-	const char *admin;
-	bool no_page;
-	bool inspect_only;
-	bool replace;
-	const char *saved;	/* the directory of --restore */
-	char *scripts;		/* its archive, in base64 */
-	char names[(CONF_NODES_MAX + 1) * PAIR_MAX];
-	char agents[CONF_NODES_MAX * CONF_FENCE_DEVICES_MAX * AGENT_LINE_MAX + 1];
-	char lock_lun[CONF_LUN_PATH_LONGEST + 1];	/* of a node that is replaced */
-	char key[KEY_FILE_MAX + 1];
-	char server_key[2 * BASE_KEY_SIZE + 1];
-};
-
-static int read_options(int argc, char **argv, struct deploy *deploy)
-{
-	static const struct option longs[] = {
-		{ "replace", required_argument, NULL, REPLACE },
-		{ "restore", required_argument, NULL, RESTORE },
-		{ "sudo", required_argument, NULL, SUDO },
-		{ "admin", required_argument, NULL, ADMIN },
-		{ "pause", required_argument, NULL, PAUSE },
-		{ "no-page", no_argument, NULL, NO_PAGE },
-		{ "certificates", required_argument, NULL, CERTIFICATES }, CMD_FENCE_LONGS, { }
-	};
-	unsigned int options = 0;
-	bool described = false;
-	int option, pause_s;
-
-	while ((option = cmd_option(argc, argv, "tc:n:q:L:w:", longs, &help)) != -1) {
-		options += option != 't' && option != SUDO;
-		deploy->replace |= option == REPLACE;
-		described |= (option < REPLACE && option != 't') || option >= CMD_FENCE_AGENT;
-		if (option == 't')
-			deploy->inspect_only = true;
-		else if (option == 'w')
-			deploy->probing = optarg;
-		else if (option == PAUSE)
-			deploy->pause = optarg;
-		else if (option == RESTORE)
-			deploy->saved = optarg;
-		else if (option == SUDO)
-			deploy->sudo.user = optarg;
-		else if (option == ADMIN)
-			deploy->admin = optarg;
-		else if (option == NO_PAGE)
-			deploy->no_page = true;
-		else if (option == CERTIFICATES)
-			deploy->certificates = optarg;
-		else if (cmd_hosts_option(&deploy->hosts, option == REPLACE ? 'n' : option, optarg))
-			return CMD_USAGE;
-	}
-	if (optind < argc)
-		return cmd_usage_error("'%s' is not expected; each node needs -n", argv[optind]);
-	if (deploy->replace && (options > 1 || cmd_host_is_local(&deploy->hosts.node[0])))
-		return cmd_usage_error("--replace takes one node, not this one, and no other "
-				       "option but -t and --sudo");
-	if (deploy->replace)
-		return 0;
-	if (deploy->no_page && (deploy->certificates || deploy->admin))
-		return cmd_usage_error("--no-page and %s exclude each other",
-				       deploy->admin ? "--admin" : "--certificates");
-	if (deploy->admin && admin_role_check(deploy->admin))
-		return CMD_USAGE;
-	if (deploy->pause && survey_pause_read(deploy->pause, &pause_s))
-		return CMD_USAGE;
-	if (deploy->saved && (described || deploy->pause))
-		return cmd_usage_error("--restore takes names, addresses and timeouts from %s/%s; "
-				       "change them there", deploy->saved, CMD_SAVED_CLUSTER);
-	if (deploy->saved)
-		return 0;
-	if (strcmp(deploy->probing, "none") && strcmp(deploy->probing, "local") &&
-	    strcmp(deploy->probing, "full"))
-		return cmd_usage_error("-w '%.60s': none, local and full are allowed",
-				       deploy->probing);
-	for (unsigned int i = 0; i < deploy->hosts.count; i++)
-		if (cmd_host_is_local(&deploy->hosts.node[i]))
-			return cmd_fence_settle(&deploy->hosts, NULL) ?:
-			       cmd_hosts_check(&deploy->hosts);
-	return cmd_usage_error("name all nodes with -n; this host, %s, must be one of them",
-			       base_host_name());
-}
 
 static void add_name(struct deploy *deploy, const struct cmd_host *host)
 {
@@ -414,7 +259,7 @@ static int deploy_cluster(struct deploy *deploy)
 	return deploy->saved ? CMD_OK : deploy_drills_offer(&deploy->hosts, run);
 }
 
-/* ---- replacing a node ---- */
+/* ---- single nodes ---- */
 
 /* The address that this host's name service has for a node, else the first configured one. */
 static void host_fill(struct cmd_host *host, const struct conf_node *node)
@@ -438,38 +283,71 @@ static void host_fill(struct cmd_host *host, const struct conf_node *node)
 	}
 }
 
-static int hosts_fill(struct deploy *deploy)
+static int scripts_read(struct deploy *deploy, const char *directory)
 {
-	struct conf *conf = cmd_conf_load(cmd_path(CMD_ETC, "cmclconfig"));
-	struct cmd_host *replaced = &deploy->hosts.node[0];
-	bool found = false;
+	struct child_run encoder = { .timeout_ns = 60 * BASE_NS_PER_S, .output_max = SCRIPTS_MAX };
+	char path[BASE_PATH_MAX];
+	const char *const argv[] = { "base64", "--", path, NULL };
+	int code;
 
-	if (!conf)
-		return CMD_FAILED;
+	base_str_print(path, sizeof(path), "%s/%s", directory, CMD_SAVED_SCRIPTS);
+	code = child_exec(&encoder, argv, NULL);
+	deploy->scripts = encoder.output;
+	return code ? cmd_error("%s: %s", path, code < 0 ? strerror(-code) : encoder.said) : 0;
+}
+
+/* A node is accepted only with the packages' scripts, and cmsync knows only accepted nodes. */
+static int scripts_gather(struct deploy *deploy, const struct conf *conf)
+{
+	char directory[] = "/var/tmp/cmdeploycl.XXXXXX";
+	unsigned int count;
+	int code;
+
+	if (!mkdtemp(directory))
+		return cmd_error("/var/tmp: %s", strerror(errno));
+	code = cmd_conf_save_scripts(conf, directory, &count) ?: scripts_read(deploy, directory);
+	cmd_conf_directory_remove(directory);
+	return code;
+}
+
+static int hosts_fill(struct deploy *deploy, const struct conf *conf)
+{
+	struct cmd_host *named = &deploy->hosts.node[0];
+	const struct conf_node *node = conf_node_by_name(conf, named->name);
+	const struct conf_node *model = node ?: &conf->cluster.node[0];
+
+	deploy->replace = node;
+	if (!node && deploy->form != ADD)
+		return cmd_error("node '%s' is not configured; cmviewcl names the nodes",
+				 named->name);
 	for (u16 i = 0; i < conf->cluster.node_count; i++) {
-		bool is = !strcmp(conf->cluster.node[i].name, replaced->name);
-		struct cmd_host other = { 0 }, *host = is ? replaced : &other;
+		struct cmd_host other = { 0 };
+		struct cmd_host *host = node == &conf->cluster.node[i] ? named : &other;
 
 		host_fill(host, &conf->cluster.node[i]);
 		add_name(deploy, host);
-		found |= is;
-		if (is)
-			base_str_print(deploy->lock_lun, sizeof(deploy->lock_lun), "%s",
-				       conf_text(conf, conf->cluster.node[i].lock_lun));
 	}
-	replaced->lock_lun = deploy->lock_lun;
+	if (node || !deploy->hosts.lock_lun)
+		named->lock_lun = model->lock_lun ? conf_text(conf, model->lock_lun) : NULL;
+	named->lock_lun = cmd_hosts_lock_lun(&deploy->hosts, 0);
 	add_agents(deploy, conf);
-	free(conf);
-	return found ? 0 : cmd_error("node '%s' is not configured; cmviewcl names the nodes",
-				     replaced->name);
+	if (node)
+		return 0;
+	if (cmd_hosts_resolve(&deploy->hosts))
+		return CMD_FAILED;
+	add_name(deploy, named);
+	return scripts_gather(deploy, conf);
 }
 
-static int replace_node(struct deploy *deploy)
+/* Prepares one machine, configures it if it is new, and lets it join. */
+static int node_join(struct deploy *deploy, const struct conf *conf)
 {
 	const char *name = deploy->hosts.node[0].name;
 	const char *const start[] = { "cmrunnode", "-v", name, NULL };
+	const char *const copy[] = { "cmsync", "-n", name, NULL };
+	int code;
 
-	if (hosts_fill(deploy) || read_key(deploy) ||
+	if (hosts_fill(deploy, conf) || read_key(deploy) ||
 	    (!deploy->key[0] && cmd_error("%s is missing", BASE_KEY_FILE)) ||
 	    on_all(deploy, "inspecting", deploy_node_inspect, NULL))
 		return cmd_error("nothing was changed");
@@ -477,14 +355,34 @@ static int replace_node(struct deploy *deploy)
 		printf("%s is ready; nothing was changed\n", name);
 		return CMD_OK;
 	}
-	if (on_all(deploy, "preparing", deploy_node_prepare, NULL) || run(start))
-		return cmd_error("%s is not a member; correct the cause and run cmdeploycl "
-				 "--replace %s%s%s again", name, name,
-				 deploy->sudo.user ? " --sudo " : "", deploy->sudo.user ?: "");
+	if (deploy->replace && deploy->form == ADD)
+		printf("node %s is configured already, and keeps its settings\n", name);
+	code = on_all(deploy, "preparing", deploy_node_prepare, NULL);
+	if (!code && !deploy->replace)
+		code = deploy_node_enter(deploy->hosts.node, deploy->site);
+	if (!code && !deploy->replace && run(copy))
+		cmd_error("warning: %s lacks files; run tocsin copy on a node that has them", name);
+	if (code || run(start))
+		return cmd_error("%s is not a member; correct the cause, and repeat the command",
+				 name);
 	if (setup_is_in_use())
 		page_open(deploy, name);
-	printf("node %s is replaced; cmviewcl shows it\n", name);
+	printf("node %s is %s; cmviewcl shows it\n", name,
+	       deploy->form == ADD ? "a member" : "replaced");
 	return CMD_OK;
+}
+
+static int nodes_change(struct deploy *deploy)
+{
+	const struct deploy_retirement retirement = {
+		&deploy->hosts, &deploy->sudo, deploy->inspect_only, deploy->force, run
+	};
+	struct conf *conf = cmd_conf_load(cmd_path(CMD_ETC, "cmclconfig"));
+	int code = !conf ? CMD_FAILED : deploy->form == RETIRE ?
+		   deploy_nodes_retire(&retirement, conf) : node_join(deploy, conf);
+
+	free(conf);
+	return code;
 }
 
 /* ---- restoring a saved configuration ---- */
@@ -508,19 +406,6 @@ static int saved_hosts_fill(struct deploy *deploy, const struct conf *conf)
 	return cmd_hosts_option(hosts, 'q', conf_text(conf, conf->cluster.qs.host));
 }
 
-static int scripts_read(struct deploy *deploy)
-{
-	struct child_run encoder = { .timeout_ns = 60 * BASE_NS_PER_S, .output_max = SCRIPTS_MAX };
-	char path[BASE_PATH_MAX];
-	const char *const argv[] = { "base64", "--", path, NULL };
-	int code;
-
-	base_str_print(path, sizeof(path), "%s/%s", deploy->saved, CMD_SAVED_SCRIPTS);
-	code = child_exec(&encoder, argv, NULL);
-	deploy->scripts = encoder.output;
-	return code ? cmd_error("%s: %s", path, code < 0 ? strerror(-code) : encoder.said) : 0;
-}
-
 static int restore_cluster(struct deploy *deploy)
 {
 	static char path[BASE_PATH_MAX];
@@ -531,11 +416,11 @@ static int restore_cluster(struct deploy *deploy)
 		return cmd_error("this node is in a cluster already; to give that the saved "
 				 "configuration, run cmapplyconf --restore %s", deploy->saved);
 	base_str_print(path, sizeof(path), "%s/%s", deploy->saved, CMD_SAVED_CLUSTER);
-	if (cmd_conf_read(&saved) || saved_hosts_fill(deploy, saved.conf) || scripts_read(deploy))
+	if (cmd_conf_read(&saved) || saved_hosts_fill(deploy, saved.conf) ||
+	    scripts_read(deploy, deploy->saved))
 		code = CMD_FAILED;
 	else
 		code = deploy_cluster(deploy);
-	free(deploy->scripts);
 	cmd_conf_free(&saved);
 	return code;
 }
@@ -543,15 +428,16 @@ static int restore_cluster(struct deploy *deploy)
 int cmdeploycl_main(int argc, char **argv)
 {
 	struct deploy deploy = { .hosts.cluster = CMD_CLUSTER_DEFAULT, .probing = "local" };
-	int code = read_options(argc, argv, &deploy);
+	int code = deploy_options_read(argc, argv, &deploy);
 
 	if (!code && geteuid())
 		code = cmd_error("only root may deploy a cluster");
 	if (!code && strcmp(cmd_path(CMD_ETC, "key"), BASE_KEY_FILE))
 		code = cmd_error("TOCSIN_ETC is set, but the hosts are prepared in " CMD_ETC);
 	if (!code)
-		code = deploy.replace ? replace_node(&deploy) :
+		code = deploy.form ? nodes_change(&deploy) :
 		       deploy.saved ? restore_cluster(&deploy) : deploy_cluster(&deploy);
+	free(deploy.scripts);
 	cmd_fence_free(&deploy.hosts);
 	base_key_wipe(&deploy, sizeof(deploy));
 	return code;

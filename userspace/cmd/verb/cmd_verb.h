@@ -15,6 +15,8 @@ struct verb_call;
  * @summary: for the list of verbs, and the first line of the manual page
  * @valued: the command's options that take a value, each between blanks
  * @call: calls the command
+ * @operand_option: if set, each operand becomes a value of this option, in its place among them
+ * @runs_program: the first operand ends the options, because a program's own options follow
  */
 struct cmd_verb {
 	const char *name;
@@ -22,6 +24,8 @@ struct cmd_verb {
 	const char *valued;
 	int (*call)(struct verb_call *call);
 	struct cmd_help help;
+	const char *operand_option;
+	bool runs_program;
 };
 
 /* The last one has no name. */

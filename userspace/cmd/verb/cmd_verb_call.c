@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_verb_call.h"
 #include "cmd_cluster.h"
+#include "cmd_conf_load.h"
 #include "cmd_start.h"
 #include "cmd_view.h"
 
@@ -8,9 +9,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 #include <base/base.h>
+#include <base/base_shell.h>
+#include <conf/conf_item.h>
 
 /* What a verb adds on its own: the command's name, a few options, and the final NULL. */
-#define OWN_WORDS	8
+#define OWN_WORDS	(8 + 2 * CONF_NODES_MAX)
 
 /**
  * struct verb_call
@@ -52,6 +55,15 @@ static void add(struct verb_call *call, const char *word)
 	call->words[call->word_count++] = (char *)word;
 }
 
+static void operand_take(struct verb_call *call, const struct cmd_verb *verb, char *word)
+{
+	call->operands[call->operand_count++] = word;
+	if (!verb->operand_option)
+		return;
+	add(call, verb->operand_option);
+	add(call, word);
+}
+
 /* Return: -1, or the exit status after the help or a message. */
 static int split(struct verb_call *call, const struct cmd_verb *verb, char **word)
 {
@@ -59,7 +71,8 @@ static int split(struct verb_call *call, const struct cmd_verb *verb, char **wor
 
 	for (; *word; word++) {
 		if (!options || **word != '-' || !(*word)[1]) {
-			call->operands[call->operand_count++] = *word;
+			options &= !verb->runs_program;
+			operand_take(call, verb, *word);
 		} else if (!strcmp(*word, "--")) {
 			options = false;
 		} else if (!strcmp(*word, "--help") || !strcmp(*word, "-h")) {
@@ -84,15 +97,46 @@ static bool has_option(const struct verb_call *call, const char *option)
 	return false;
 }
 
-/* A package hides a node of the same name. The command complains of a name that is neither. */
-static bool is_node(struct verb_call *call, const char *name)
+/* Removes an option that only the verb knows. Return: it was given. */
+static bool option_take(struct verb_call *call, const char *option)
+{
+	int given = call->word_count;
+
+	call->word_count = 1;
+	for (int i = 1; i < given; i++) {
+		char *word = call->words[i];
+
+		call->words[i] = NULL;
+		if (strcmp(word, option))
+			add(call, word);
+	}
+	return call->word_count < given;
+}
+
+/* Gives an option the name that it has in the command. */
+static void option_rename(struct verb_call *call, const char *option, const char *name)
+{
+	for (int i = 1; i < call->word_count; i++)
+		if (!strcmp(call->words[i], option))
+			call->words[i] = (char *)name;
+}
+
+static const json_t *status_of(struct verb_call *call)
 {
 	if (!call->status)
 		call->status = cluster_ask(cluster_self(), "status",
 					   cluster_only_these(call->operands, call->operand_count));
 	if (!call->status && !access(cmd_path(CMD_ETC, "cmclconfig"), R_OK))
 		call->status = view_from_configuration(false);
-	return view_find(call->status, "nodes", name) && !view_find(call->status, "packages", name);
+	return call->status;
+}
+
+/* A package hides a node of the same name. The command complains of a name that is neither. */
+static bool is_node(struct verb_call *call, const char *name)
+{
+	const json_t *status = status_of(call);
+
+	return view_find(status, "nodes", name) && !view_find(status, "packages", name);
 }
 
 static bool are_nodes(struct verb_call *call)
@@ -164,16 +208,10 @@ int verb_why(struct verb_call *call)
 /* Other tools follow a log with -f, which is the format here. */
 int verb_logs(struct verb_call *call)
 {
-	for (int i = 1; i < call->word_count; i++) {
-		char **word = &call->words[i];
-
-		if (!strcmp(*word, "-f") || !strcmp(*word, "--follow"))
-			*word = (char *)"-w";
-		else if (!strcmp(*word, "--events"))
-			*word = (char *)"-e";
-		else if (!strcmp(*word, "--json"))
-			*word = (char *)"-fjson";
-	}
+	option_rename(call, "-f", "-w");
+	option_rename(call, "--follow", "-w");
+	option_rename(call, "--events", "-e");
+	option_rename(call, "--json", "-fjson");
 	if (last_node_take(call))
 		return CMD_FAILED;
 	if (call->operand_count != 1)
@@ -190,8 +228,10 @@ static int start_packages(int argc, char **argv)
 
 int verb_start(struct verb_call *call)
 {
+	if (option_take(call, "--cluster"))
+		return finish(call, "cmruncl");
 	if (!call->operand_count)
-		return cmd_usage_error("name a package or a node; cmruncl starts the cluster");
+		return cmd_usage_error("name a package or a node, or give --cluster");
 	if (are_nodes(call))
 		return finish(call, "cmrunnode");
 	call->runner = start_packages;
@@ -200,8 +240,10 @@ int verb_start(struct verb_call *call)
 
 int verb_stop(struct verb_call *call)
 {
+	if (option_take(call, "--cluster"))
+		return finish(call, "cmhaltcl");
 	if (!call->operand_count)
-		return cmd_usage_error("name a package or a node; cmhaltcl halts the cluster");
+		return cmd_usage_error("name a package or a node, or give --cluster");
 	if (are_nodes(call))
 		return finish(call, "cmhaltnode");
 	return last_node_take(call) ?: finish(call, "cmhaltpkg");
@@ -212,17 +254,89 @@ int verb_restart(struct verb_call *call)
 	return last_node_take(call) ?: finish(call, "cmrestartpkg");
 }
 
+/* The name of a package of replicas stands for that of their primary. */
 int verb_move(struct verb_call *call)
 {
-	return last_node_take(call) ?: finish(call, "cmmovepkg");
+	if (last_node_take(call))
+		return CMD_FAILED;
+	for (char **name = call->operands; *name; name++) {
+		const json_t *packages = json_object_get(status_of(call), "packages");
+
+		*name = (char *)base_json_text_or(base_json_find(packages, "primary_of", *name),
+						  "name", *name);
+	}
+	return finish(call, "cmmovepkg");
 }
 
-int verb_edit(struct verb_call *call)
+/* Makes a shell command that reloads those units of @package that can. Return: NULL without one. */
+static char *reload_script(const struct conf *conf, const struct conf_package *package)
 {
-	if (!has_option(call, "--now"))
-		add(call, "--restart");
-	add(call, "--edit");
-	return finish(call, "cmapplyconf");
+	const struct conf_item *item = NULL;
+	char units[4096] = "", word[1024], *script;
+
+	while ((item = conf_item_next(conf, package, item, "service_unit")))
+		base_str_print(units + strlen(units), sizeof(units) - strlen(units), " %s",
+			       base_shell_word(conf_text(conf, item->value), word, sizeof(word)));
+	if (!*units || asprintf(&script, "code=1; for unit in%s; do "
+				"if [ \"$(systemctl show -P CanReload -- \"$unit\")\" = yes ]; then "
+				"systemctl reload -- \"$unit\" || exit; "
+				"code=0; echo \"$unit is reloaded\"; "
+				"else echo \"$unit cannot reload\"; fi; done; exit $code", units) < 0)
+		return NULL;
+	return script;
+}
+
+static void running_node_add(struct verb_call *call, const json_t *run, const char *member)
+{
+	if (!view_is(run, "status", "up"))
+		return;
+	add(call, "-n");
+	add(call, view_text(run, member));
+}
+
+static int reload(struct verb_call *call, const struct conf *conf, const char *name)
+{
+	const json_t *instance, *package = view_find(status_of(call), "packages", name);
+	const json_t *instances = json_object_get(package, "instances");
+	char *script;
+	size_t at;
+	int code;
+
+	if (!conf_package_by_name(conf, name))
+		return cmd_error("%s is no package; tocsin status has the names", name);
+	if (!instances)
+		running_node_add(call, package, "node");
+	json_array_foreach(instances, at, instance)
+		running_node_add(call, instance, "name");
+	if (call->word_count == 1)
+		return cmd_error("%s is not known to run; see tocsin status %s", name, name);
+	script = reload_script(conf, conf_package_by_name(conf, name));
+	if (!script)
+		return cmd_error("%s has no systemd unit to reload; tocsin restart %s restarts it",
+				 name, name);
+	call->operands[0] = script;
+	code = finish(call, "cmdo");
+	free(script);
+	return code;
+}
+
+int verb_reload(struct verb_call *call)
+{
+	struct conf *conf;
+	int code;
+
+	if (call->operand_count != 1 || call->word_count > 1)
+		return cmd_usage_error("name one package, and no option");
+	conf = cmd_conf_load(cmd_path(CMD_ETC, "cmclconfig"));
+	code = conf ? reload(call, conf, call->operands[0]) : CMD_FAILED;
+	free(conf);
+	return code;
+}
+
+int verb_maintain(struct verb_call *call)
+{
+	add(call, option_take(call, "--end") ? "-moff" : "-mon");
+	return last_node_take(call) ?: finish(call, "cmmodpkg");
 }
 
 int verb_standby(struct verb_call *call)
@@ -269,6 +383,122 @@ int verb_check(struct verb_call *call)
 int verb_drill(struct verb_call *call)
 {
 	return finish(call, "cmdrill");
+}
+
+/* ---- changes of the configuration ---- */
+
+/* Lets the change take effect in the running packages, unless the user has chosen another way. */
+static void restart_add(struct verb_call *call)
+{
+	if (!option_take(call, "--no-restart") && !has_option(call, "--now"))
+		add(call, "--restart");
+}
+
+int verb_make(struct verb_call *call)
+{
+	if (!call->operand_count)
+		return finish(call, "cmmakepkg");
+	add(call, "-n");
+	add(call, call->operands[0]);
+	memmove(call->operands, call->operands + 1, (size_t)call->operand_count-- * sizeof(char *));
+	return finish(call, "cmmakepkg");
+}
+
+int verb_apply(struct verb_call *call)
+{
+	struct stat file;
+
+	if (!call->operand_count)
+		return cmd_usage_error("name files, or a directory");
+	for (char **name = call->operands; *name; name++) {
+		bool exists = !stat(*name, &file);
+
+		if (exists && S_ISDIR(file.st_mode) && call->operand_count > 1)
+			return cmd_usage_error("%s is a directory, and must be the only name", *name);
+		if (exists && S_ISDIR(file.st_mode))
+			add(call, "--restore");
+		else if (!exists || !S_ISREG(file.st_mode) || !is_cluster_file(*name))
+			add(call, "-P");
+		else if (has_option(call, "-C"))
+			return cmd_usage_error("%s is a second cluster file", *name);
+		else
+			add(call, "-C");
+		add(call, *name);
+	}
+	restart_add(call);
+	return finish_without_operands(call, "cmapplyconf");
+}
+
+int verb_edit(struct verb_call *call)
+{
+	restart_add(call);
+	if (!has_option(call, "--set") && !has_option(call, "--unset"))
+		add(call, "--edit");
+	return finish(call, "cmapplyconf");
+}
+
+int verb_undo(struct verb_call *call)
+{
+	if (option_take(call, "--list")) {
+		add(call, "--history");
+		return finish(call, "cmgetconf");
+	}
+	restart_add(call);
+	add(call, "--undo");
+	return finish(call, "cmapplyconf");
+}
+
+int verb_save(struct verb_call *call)
+{
+	if (call->operand_count != 1)
+		return cmd_usage_error("name one directory");
+	return finish_without_operands(call, "cmgetconf");
+}
+
+/* Without a package, the command deletes the cluster. A script's empty variable must not. */
+int verb_delete(struct verb_call *call)
+{
+	if (option_take(call, "--cluster") == !!call->operand_count)
+		return cmd_usage_error("either name packages, or give --cluster");
+	return finish_without_operands(call, "cmdeleteconf");
+}
+
+/* ---- machines ---- */
+
+int verb_deploy(struct verb_call *call)
+{
+	return finish_without_operands(call, "cmdeploycl");
+}
+
+int verb_add_or_retire(struct verb_call *call)
+{
+	return call->operand_count ? verb_deploy(call) : cmd_usage_error("name a node");
+}
+
+int verb_copy(struct verb_call *call)
+{
+	int files = 0;
+
+	status_of(call);
+	for (char **name = call->operands; *name; name++) {
+		if (view_find(call->status, "packages", *name)) {
+			add(call, "-p");
+			add(call, *name);
+		} else {
+			call->operands[files++] = *name;
+		}
+	}
+	call->operand_count = files;
+	return finish(call, "cmsync");
+}
+
+/* As in the other verbs, -t asks for a preview. cmdo has that letter for its timeout. */
+int verb_patch(struct verb_call *call)
+{
+	option_rename(call, "-t", "--preview");
+	option_rename(call, "--timeout", "-t");
+	add(call, "--rolling");
+	return finish(call, "cmdo");
 }
 
 int cmd_verb_run(const struct cmd_verb *verb, int argc, char **argv, cmd_runner_t runner)

@@ -16,5 +16,16 @@ int verb_edit(struct verb_call *call);
 int verb_standby(struct verb_call *call);
 int verb_check(struct verb_call *call);
 int verb_drill(struct verb_call *call);
+int verb_reload(struct verb_call *call);
+int verb_maintain(struct verb_call *call);
+int verb_make(struct verb_call *call);
+int verb_apply(struct verb_call *call);
+int verb_undo(struct verb_call *call);
+int verb_save(struct verb_call *call);
+int verb_delete(struct verb_call *call);
+int verb_deploy(struct verb_call *call);
+int verb_add_or_retire(struct verb_call *call);
+int verb_copy(struct verb_call *call);
+int verb_patch(struct verb_call *call);
 
 #endif
