@@ -8,9 +8,12 @@ from manuals import completed, page, words
 from mock import PROGRAM, Mock, named, recorded
 
 COMMANDS = {"status": "cmviewcl", "why": "cmwhy", "logs": "cmreadlog", "start": "cmmodpkg",
-            "stop": "cmhaltpkg", "restart": "cmrestartpkg", "move": "cmmovepkg",
-            "edit": "cmapplyconf", "standby": "cmhaltnode", "check": "cmcheckconf",
-            "drill": "cmdrill"}
+            "stop": "cmhaltpkg", "restart": "cmrestartpkg", "reload": "cmdo", "move": "cmmovepkg",
+            "standby": "cmhaltnode", "maintain": "cmmodpkg", "make": "cmmakepkg",
+            "check": "cmcheckconf", "apply": "cmapplyconf", "edit": "cmapplyconf",
+            "undo": "cmapplyconf", "save": "cmgetconf", "delete": "cmdeleteconf",
+            "drill": "cmdrill", "copy": "cmsync", "patch": "cmdo", "deploy": "cmdeploycl",
+            "add": "cmdeploycl", "retire": "cmdeploycl"}
 
 
 class Recorder(Mock):
@@ -42,7 +45,7 @@ def listed():
             assert re.findall(r"^  (\w+) ", said, re.M)[:len(COMMANDS)] == list(COMMANDS), said
         for verb, command in COMMANDS.items():
             said = node.tocsin(verb, "--help")[1]
-            assert command in words(said) and said == node.tocsin("help", verb)[1], said
+            assert command in words(said) and node.tocsin("help", verb)[1].startswith(said), said
             assert command in words(page(f"tocsin-{verb}", 8))
         assert completed(node, "tocsin", "sta")[:3] == ["status", "start", "standby"]
         assert completed(node, "tocsin", "why", "") == ["web", "db", "batch"]
@@ -63,7 +66,7 @@ def timeless(requests):
 def same_as_commands():
     """a verb asks and prints what its command does"""
     with Recorder(recorded()) as node:
-        for verb, command in (("status web", "cmviewcl --explain -p web"),
+        for verb, command in (("status web", "cmviewcl --explain --overview -p web"),
                               ("status -vf line n2 db", "cmviewcl -v -f line -n n2 -p db"),
                               ("why n2", "cmwhy --list"),
                               ("stop web db", "cmhaltpkg web db"),
@@ -74,12 +77,19 @@ def same_as_commands():
                               ("restart web -t", "cmrestartpkg -t web"),
                               ("standby -t n2", "cmhaltnode --standby -t n2"),
                               ("start -t n2", "cmrunnode -t n2"),
+                              ("maintain -t web n2", "cmmodpkg -m on -t -n n2 web"),
+                              ("maintain --end web", "cmmodpkg -m off web"),
+                              ("stop -t --cluster", "cmhaltcl -t"),
+                              ("make shop --command /bin/true",
+                               "cmmakepkg -n shop --command /bin/true"),
                               ("logs --json web n2", "cmreadlog -f json -n n2 -o web")):
             said, wanted = (node.tocsin(*line.split()) for line in (verb, command))
             assert said[0] != 2 and said[:3] == wanted[:3], (verb, said, wanted)
             assert timeless(said[3]) == timeless(wanted[3]), (verb, said, wanted)
         for line in ("move web nn2", "stop web nn2", "stop n2 web", "stop", "start", "logs",
-                     "move web -n"):
+                     "move web -n", "delete -f", "delete --cluster web", "stop --cluster web",
+                     "maintain web nn2", "reload wbe", "apply", "apply . web.conf", "save", "add",
+                     "add n4 n5", "add -q qs n4", "retire -f", "retire --site a n2", "patch"):
             code, _, said, requests = node.tocsin(*line.split())
             assert code and said and not requests, (line, said, requests)
 
@@ -115,4 +125,65 @@ def logs():
         assert node.tocsin("logs", "web")[0] == 1
 
 
-TESTS = [listed, same_as_commands, start_keeps_orders, logs]
+def options_with_values():
+    """make and deploy know which options of their commands take a value"""
+    with Recorder(recorded()) as node:
+        for verb in ("make", "deploy"):
+            said = node.tocsin(COMMANDS[verb], "--help")[1]
+            for option in set(re.findall(r"^  (--?[\w-]+) [A-Z]{2}", said, re.M)) - {
+                    "--add", "--site", "--retire"}:
+                assert f"tocsin {verb}: {option} needs" in node.tocsin(verb, option)[2], option
+
+
+def help_of_names():
+    """help explains each problem, keyword and event, and names what is similar to a typo"""
+    with Recorder(recorded()) as node:
+        for topic, known in (("problems", "timer_late"), ("keywords", "service_unit"),
+                             ("events", "peer-silent")):
+            names = node.tocsin("help", topic)[1].split()
+            assert known in names and known in completed(node, "tocsin", "help", known[:5]), names
+            for name in (known, names[0], names[-1]):
+                code, said, _, _ = node.tocsin("help", name.swapcase().replace("_", "-"))
+                assert not code and f"{name}: a" in said and said.count("\n") > 2, said
+        said = node.tocsin("help", "node_name")[1]
+        assert "of the cluster file" in said and "of a package file" in said, said
+        for typo, meant in (("servce_unit", "service_unit"), ("probe", "service_probe_timeout"),
+                            ("retier", "retire"), ("x" * 5000, "lists:"), ("", "lists:")):
+            code, out, said, _ = node.tocsin("help", typo)
+            assert code == 2 and not out and meant in said.split(), said
+
+
+def overview():
+    """status has one word for a state, the replicas, an old definition, and Nagios' exit status"""
+    status = recorded()
+    with Recorder(status) as node:
+        code, said, _, _ = node.tocsin("status", "--nagios", "web")
+        assert not code and "package web: ok" in said.splitlines()[0], said
+        assert re.search(r"^web +running +n\d$", said, re.M) and "definition" not in said, said
+        assert node.tocsin("status", "--nagios", "wbe")[0] == 3
+        named(status, "packages", "web")["changed_since_start"] = True
+        named(status, "packages", "db").update(type="multi_node", node=None, instances=[
+            {"name": "n1", "status": "up", "state": "running", "role": "primary"},
+            {"name": "n2", "status": "up", "state": "running", "role": "replica",
+             "replica_state": "streaming", "lag_bytes": 64}])
+        said = node.tocsin("status")[1]
+        assert "old definition: tocsin restart web" in said and "n1: primary\n" in said, said
+        assert "n2: replica, streaming, lag 64 bytes" in said, said
+        named(status, "packages", "web").update(status="down", state="failed", node=None,
+                                                cause="service_failed")
+        for names in ((), ("web",)):
+            assert [node.tocsin("status", *option, *names)[0]
+                    for option in ((), ("--nagios",))] == [0, 2]
+
+
+def move_of_primary():
+    """move takes the package of the replicas for that of their primary"""
+    status = recorded()
+    named(status, "packages", "web")["primary_of"] = "db"
+    with Recorder(status) as node:
+        moves = [node.tocsin(*line.split()) for line in ("move -t db n3", "cmmovepkg -tn n3 web")]
+    assert moves[0] == moves[1] and moves[0][3], moves
+
+
+TESTS = [options_with_values, help_of_names, overview, move_of_primary, listed,
+         same_as_commands, start_keeps_orders, logs]

@@ -194,6 +194,7 @@ int verb_status(struct verb_call *call)
 		add(call, *name);
 	}
 	add(call, "--explain");
+	add(call, "--overview");
 	return finish_without_operands(call, "cmviewcl");
 }
 
@@ -268,6 +269,12 @@ int verb_move(struct verb_call *call)
 	return finish(call, "cmmovepkg");
 }
 
+#define RELOAD \
+	"code=1; for unit in%s; do " \
+	"if [ \"$(systemctl show -P CanReload -- \"$unit\")\" = yes ]; then " \
+	"systemctl reload -- \"$unit\" || exit; code=0; echo \"$unit is reloaded\"; " \
+	"else echo \"$unit cannot reload\"; fi; done; exit $code"
+
 /* Makes a shell command that reloads those units of @package that can. Return: NULL without one. */
 static char *reload_script(const struct conf *conf, const struct conf_package *package)
 {
@@ -277,13 +284,7 @@ static char *reload_script(const struct conf *conf, const struct conf_package *p
 	while ((item = conf_item_next(conf, package, item, "service_unit")))
 		base_str_print(units + strlen(units), sizeof(units) - strlen(units), " %s",
 			       base_shell_word(conf_text(conf, item->value), word, sizeof(word)));
-	if (!*units || asprintf(&script, "code=1; for unit in%s; do "
-				"if [ \"$(systemctl show -P CanReload -- \"$unit\")\" = yes ]; then "
-				"systemctl reload -- \"$unit\" || exit; "
-				"code=0; echo \"$unit is reloaded\"; "
-				"else echo \"$unit cannot reload\"; fi; done; exit $code", units) < 0)
-		return NULL;
-	return script;
+	return !*units || asprintf(&script, RELOAD, units) < 0 ? NULL : script;
 }
 
 static void running_node_add(struct verb_call *call, const json_t *run, const char *member)
@@ -414,7 +415,7 @@ int verb_apply(struct verb_call *call)
 		bool exists = !stat(*name, &file);
 
 		if (exists && S_ISDIR(file.st_mode) && call->operand_count > 1)
-			return cmd_usage_error("%s is a directory, and must be the only name", *name);
+			return cmd_usage_error("%s is a directory, and must stand alone", *name);
 		if (exists && S_ISDIR(file.st_mode))
 			add(call, "--restore");
 		else if (!exists || !S_ISREG(file.st_mode) || !is_cluster_file(*name))

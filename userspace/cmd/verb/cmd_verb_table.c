@@ -9,16 +9,18 @@
 const struct cmd_verb cmd_verbs[] = {
 	{ "status", "show the nodes, the packages, and what is wrong",
 	  " -f -l -n -p -S -s -r -c ", verb_status, .help = {
-	.usage = "[-v] [-w] [PACKAGE|NODE]...",
+	.usage = "[-v] [-w|--nagios] [PACKAGE|NODE]...",
 	.text =
 	"Shows the cluster and each problem with its remedy, or only the named packages and\n"
-	"nodes. It calls cmviewcl --explain, and takes its other options, too.\n"
+	"nodes. It calls cmviewcl --overview, and takes its other options, too.\n"
 	"\n"
-	"  -v  also networks and services\n"
-	"  -w  keep showing it until Ctrl-C\n",
+	"  -v        the full tables, with networks and services\n"
+	"  -w        keep showing it until Ctrl-C\n"
+	"  --nagios  exit with 0 if the summary is ok, 1 degraded, 2 worse, 3 not known; with\n"
+	"            names, by the worst of them\n",
 	.examples =
 	"  tocsin status\n"
-	"  tocsin status web   the same as cmviewcl --explain -p web\n",
+	"  tocsin status --nagios web   a check for the monitoring system\n",
 	} },
 	{ "why", "say why a package moved, failed or is down",
 	  " -f --since --until --incident ", verb_why, .help = {
@@ -251,7 +253,7 @@ const struct cmd_verb cmd_verbs[] = {
 	"It calls cmgetconf --save.\n"
 	"\n"
 	"DIRECTORY may exist. The saved files then replace those of the same name, whose comments\n"
-	"are lost. Other package files in packages/ are renamed to .NAME.old, and all else stays.\n",
+	"are lost. Other package files in packages/ are renamed to .NAME.old; all else stays.\n",
 	.examples =
 	"  tocsin save . && git add -A && git commit\n",
 	}, .operand_option = "--save" },
@@ -341,12 +343,13 @@ const struct cmd_verb cmd_verbs[] = {
 	.usage = "[-t] [-L DEVICE] [--site SITE] [--fence-agent NAME] NODE",
 	.text =
 	"Prepares a machine through ssh, enters it with the cluster's networks, gives it the\n"
-	"packages' files, and lets it join. Install Tocsin and the applications there first. Run it\n"
-	"on a member, while all nodes answer. Packages with node_name * may then run there. After a\n"
-	"failure or an interruption it can be repeated. It calls cmdeploycl --add.\n"
+	"packages' files, and lets it join. Install Tocsin and the applications there first. Run\n"
+	"it on a member, while all nodes answer. Packages with node_name * may then run there.\n"
+	"After a failure or an interruption it can be repeated. It calls cmdeploycl --add.\n"
 	"\n"
 	"A node that is configured keeps its settings and gets no files. So a freshly installed\n"
 	"machine with the name and the addresses of a dead node replaces that node.\n"
+	"If a new node's networks are not recognised, enter it with tocsin edit, and repeat this.\n"
 	"\n"
 	"  -L DEVICE    its name for the lock LUN; default: that of the first node\n"
 	"  --site SITE  its site\n"
@@ -365,8 +368,8 @@ const struct cmd_verb cmd_verbs[] = {
 	"Moves the packages off the nodes, halts them, removes them from the cluster and from all\n"
 	"packages, and changes the cluster's key; on the quorum server through ssh. The nodes may\n"
 	"be dead. All others must answer, and no package may be left without a node; otherwise\n"
-	"nothing is halted. Run it on a node that stays. After a failure or an interruption it can\n"
-	"be repeated. It calls cmdeploycl --retire.\n"
+	"nothing is halted. Run it on a node that stays. After a failure or an interruption it\n"
+	"can be repeated. It calls cmdeploycl --retire.\n"
 	"\n"
 	"  -f           do not ask\n"
 	"  -t           only check, and show what would change\n"

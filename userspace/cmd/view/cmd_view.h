@@ -45,6 +45,16 @@ struct view_filter {
 void view_table_print(FILE *out, const json_t *status,
 		      const struct view_filter *filter);
 
+/* Parts of those tables: why this node is no member yet, and the lines below a package. */
+void view_waiting_print(FILE *out, const json_t *cluster);
+void view_package_notes_print(FILE *out, const json_t *package, const struct view_filter *filter);
+
+/* The layout of "tocsin status", for people: one word for each node, package and replica. */
+void view_overview_print(FILE *out, const json_t *status, const struct view_filter *filter);
+/* Return: how the cluster is, or the worst named node or package, as an exit status of Nagios. */
+int view_nagios_code(const json_t *status, const struct view_filter *filter);
+#define VIEW_NAGIOS_UNKNOWN	3
+
 /* What the tables of other makers do not have: behind them. */
 void view_more_of_node(FILE *out, const json_t *node);
 void view_more(FILE *out, const json_t *status, const struct view_filter *filter);

@@ -2,6 +2,7 @@
 /* The list of problems as cmviewcl shows it: in one word, and around the tables. */
 #include "cmd_view.h"
 
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <status/problem.h>
@@ -41,6 +42,27 @@ const char *view_summary(const json_t *status, const char *kind, const json_t *o
 	default:
 		return "ok";
 	}
+}
+
+static enum problem_severity worst_of(const json_t *status, const char *kind,
+				      const char *const *names, enum problem_severity worst)
+{
+	for (; names && *names; names++)
+		worst = MAX(worst, problem_worst(problems_of(status), kind, *names));
+	return worst;
+}
+
+int view_nagios_code(const json_t *status, const struct view_filter *filter)
+{
+	enum problem_severity worst = PROBLEM_OK;
+
+	if (!is_judged(status))
+		worst = PROBLEM_CRITICAL;
+	else if (!filter->nodes && !filter->packages)
+		worst = problem_worst(problems_of(status), NULL, NULL);
+	worst = worst_of(status, "node", filter->nodes, worst);
+	worst = worst_of(status, "package", filter->packages, worst);
+	return worst == PROBLEM_CRITICAL ? 2 : worst == PROBLEM_WARNING;
 }
 
 /* ---- above the tables ---- */

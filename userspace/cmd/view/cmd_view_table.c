@@ -317,6 +317,12 @@ static void print_parts_unwell(FILE *out, const json_t *package,
 	print_storage_unwell(out, package, filter);
 }
 
+void view_package_notes_print(FILE *out, const json_t *package, const struct view_filter *filter)
+{
+	print_why(out, package, filter);
+	print_parts_unwell(out, package, filter);
+}
+
 /* The blank at the end of this header is looked for, too. */
 static void print_package_head(FILE *out)
 {
@@ -331,10 +337,8 @@ static void print_package(FILE *out, const json_t *status, const json_t *package
 		view_text(package, "name"), view_text(package, "status"),
 		view_text(package, "state"), view_switch(package, "auto_run"),
 		owner_of(package));
-	if (filter->level == VIEW_ALL) {
-		print_why(out, package, filter);
-		print_parts_unwell(out, package, filter);
-	}
+	if (filter->level == VIEW_ALL)
+		view_package_notes_print(out, package, filter);
 	if (filter->verbose)
 		print_package_parts(out, status, package);
 }
@@ -342,7 +346,7 @@ static void print_package(FILE *out, const json_t *status, const json_t *package
 /* ---- the cluster ---- */
 
 /* Why this node is no member yet, until when, and what can be done. */
-static void print_waiting(FILE *out, const json_t *cluster)
+void view_waiting_print(FILE *out, const json_t *cluster)
 {
 	const json_t *wait = json_object_get(cluster, "waiting");
 	time_t until = time(NULL) + (time_t)(base_json_int(wait, "remaining_ns") / 1000000000);
@@ -450,7 +454,7 @@ static void print_all(FILE *out, const json_t *status, const struct view_filter 
 	size_t at;
 
 	print_cluster(out, status);
-	print_waiting(out, json_object_get(status, "cluster"));
+	view_waiting_print(out, json_object_get(status, "cluster"));
 	json_array_foreach(json_object_get(status, "nodes"), at, node) {
 		if (!view_wanted(filter->nodes, view_text(node, "name")))
 			continue;

@@ -42,6 +42,8 @@ static const struct cmd_help help = {
 	"  -s config     what is configured, without states; for root\n"
 	"  -w [SECONDS]  show it until Ctrl-C, redrawn at each change and every SECONDS (2)\n"
 	"  --explain     write for people, as on a terminal, also into a pipe or file\n"
+	"  --overview    the short layout of tocsin status, unless -v, -f, -l or -s is given\n"
+	"  --nagios      exit with 0 if the summary is ok, 1 degraded, 2 worse, 3 not known\n"
 	"  --redact      leave out what packages and agents have printed, as for other users\n"
 	"  -c CLUSTER    fail if this node is in another cluster\n"
 	"  -r RELEASE    taken for the sake of old scripts; there is one layout\n\n"
@@ -59,7 +61,8 @@ static const struct cmd_help help = {
 struct view {
 	enum cmd_format format;
 	struct view_filter filter;
-	bool redact;
+	bool redact, overview, nagios;
+	int verdict;			/* for --nagios */
 	const char *cluster;
 	const char **nodes, **sites;	/* of -n, with room for those of the sites; of -S */
 	bool configured;
@@ -187,7 +190,7 @@ static json_t *reports_for(const struct view *view, json_t *status)
 
 	if (view->reports)
 		return json_incref(view->reports);
-	if (filter->verbose)
+	if (filter->verbose || view->nagios)
 		return reports_fetch(status, PATIENCE_NS);
 	if (view->seconds || view->format == CMD_FORMAT_JSON || !whole ||
 	    (view->format == CMD_FORMAT_LINE && reports_is_member(status)))
@@ -218,11 +221,12 @@ static void judge(const struct view *view, json_t *status)
 
 static void print(FILE *out, json_t *whole, void *arg)
 {
-	const struct view *view = arg;
+	struct view *view = arg;
 	json_auto_t *status = view->redact ? redact(NULL, whole) : json_incref(whole);
 
 	if (!view->configured)
 		judge(view, status);
+	view->verdict = view_nagios_code(status, &view->filter);
 	if (view->format == CMD_FORMAT_JSON) {
 		json_dumpf(status, out, JSON_INDENT(2));
 		fputc('\n', out);
@@ -233,6 +237,9 @@ static void print(FILE *out, json_t *whole, void *arg)
 		view_sites_print(out, status, &view->filter, view->format == CMD_FORMAT_LINE);
 	else if (view->format == CMD_FORMAT_LINE)
 		view_line_print(out, status, &view->filter);
+	else if (view->overview && !view->filter.verbose && view->filter.level == VIEW_ALL &&
+		 !view->configured)
+		view_overview_print(out, status, &view->filter);
 	else
 		view_table_print(out, status, &view->filter);
 }
@@ -276,7 +283,8 @@ static int seconds_parse(int argc, char **argv, unsigned int *seconds)
 static int options_parse(int argc, char **argv, struct view *view, const char **packages)
 {
 	static const struct option longs[] = {
-		{ "explain", no_argument, NULL, 'e' }, { "redact", no_argument, NULL, 'R' }, { }
+		{ "explain", no_argument, NULL, 'e' }, { "redact", no_argument, NULL, 'R' },
+		{ "overview", no_argument, NULL, 'O' }, { "nagios", no_argument, NULL, 'N' }, { }
 	};
 	const char **nodes = view->nodes, **sites = view->sites;
 	int option, code = 0;
@@ -289,6 +297,10 @@ static int options_parse(int argc, char **argv, struct view *view, const char **
 			view->filter.piped = false;
 		else if (option == 'R')
 			view->redact = true;
+		else if (option == 'O')
+			view->overview = true;
+		else if (option == 'N')
+			view->nagios = true;
 		else if (option == 'n')
 			*nodes++ = optarg;
 		else if (option == 'p')
@@ -312,6 +324,8 @@ static int options_parse(int argc, char **argv, struct view *view, const char **
 		return cmd_usage_error("'%s' is not expected", argv[optind]);
 	if (!code && view->seconds && view->configured)
 		return cmd_usage_error("-s config does not change by itself: leave out -w");
+	if (!code && view->nagios && (view->seconds || view->configured))
+		return cmd_usage_error("--nagios takes neither -w nor -s");
 	return code;
 }
 
@@ -354,5 +368,5 @@ int cmviewcl_main(int argc, char **argv)
 	free(nodes);
 	free(sites);
 	free(packages);
-	return code;
+	return !view.nagios ? code : code ? VIEW_NAGIOS_UNKNOWN : view.verdict;
 }
