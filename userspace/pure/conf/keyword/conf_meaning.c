@@ -468,8 +468,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"service_cmd, service_unit and ocf_agent, unless a run_script starts it." },
 	[CONF_TAG_SERVICE_UNIT] = {
 		"The service is this systemd unit. It has failed when the unit is no longer "
-		"active. What a timer, socket, path or target starts stops with it. Disable the "
-		"unit on every node." },
+		"active. What a timer, socket, path or target starts stops with it." },
 	[CONF_TAG_OCF_AGENT] = {
 		"This OCF resource agent starts, monitors and stops the service." },
 	[CONF_TAG_OCF_PARAM] = {
