@@ -2,6 +2,8 @@
 /* What a command is told: its progress, its result, and the package, node and cause in it. */
 #include "pkg_story.h"
 
+#include <pkg/pkg_isolation.h>
+
 static void only_ordinary_packages_need_force_to_halt_a_node_or_the_cluster(void **state)
 {
 	story_begin(3, "Ab");
@@ -387,6 +389,20 @@ static void a_drain_waits_for_the_packages_that_restart_with_a_drained_one(void 
 	assert_int_equal(status(A).left, 0);
 }
 
+static void maintenance_mode_prevents_a_purge_only_on_its_nodes(void **state)
+{
+	u16 package;
+
+	story_begin(3, "a");
+	conf->package[A].node_count = 2;
+	world_form();
+	assert_command(DONE, 1, ENABLE, .package = "a", .manual.maintenance = true);
+	world_run(50 * MS);
+	assert_non_null(pkg_purge_obstacle(w.node[1].pkg, &package));
+	assert_non_null(pkg_purge_obstacle(w.node[2].pkg, &package));
+	assert_null(pkg_purge_obstacle(w.node[3].pkg, &package));
+}
+
 static void maintenance_mode_ends_only_if_the_node_has_room(void **state)
 {
 	story_begin(1, "ab");
@@ -499,6 +515,7 @@ int main(void)
 		cmocka_unit_test(a_package_with_a_detached_instance_takes_no_command),
 		cmocka_unit_test(a_drain_names_its_worst_outcome_and_the_node),
 		cmocka_unit_test(a_drain_waits_for_the_packages_that_restart_with_a_drained_one),
+		cmocka_unit_test(maintenance_mode_prevents_a_purge_only_on_its_nodes),
 		cmocka_unit_test(maintenance_mode_ends_only_if_the_node_has_room),
 		cmocka_unit_test(a_request_follows_its_package_through_a_new_configuration),
 		cmocka_unit_test(a_move_is_refused_if_a_preference_would_undo_it_at_once),

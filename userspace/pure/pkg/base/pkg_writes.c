@@ -3,6 +3,7 @@
 #include <pkg/pkg_isolation.h>
 #include <pkg/pkg_run.h>
 
+#include "pkg_lookup.h"
 #include "pkg_private.h"
 #include "pkg_table.h"
 
@@ -49,7 +50,8 @@ static const char *purge_obstacle_of(const struct pkg *pkg, const struct pkg_set
 {
 	const struct pkg_local *local = &settings->local;
 
-	if (settings->slot != PKG_NOBODY && pkg->slot[settings->slot].record.maintenance)
+	if (settings->slot != PKG_NOBODY && pkg->slot[settings->slot].record.maintenance &&
+	    (local->left || pkg_place_listed(settings, pkg->self)))
 		return "is in maintenance mode";
 	if (pkg_probe_doubts(&local->probe))
 		return "may be active outside the cluster";
