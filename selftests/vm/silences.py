@@ -196,6 +196,10 @@ class Silences:
         finally:
             node.run("cmhaltpkg other; cmdeleteconf -f -p other", PATIENCE_S)
 
+    def shared_disk(self):
+        self.lab.nodes[0].run(f"mkfs.ext4 -q {DISK}", PATIENCE_S)
+        self.obstacle(f"fs_name {DISK}\nfs_directory /srv/other\nfs_type ext4")
+
     def unkillable(self):
         node = self.lab.nodes[0]
         self._prepare(node)
@@ -231,8 +235,7 @@ def _steps(count):
     return (
         ("nginx and a client of an outside server run on a node that can purge", Silences.form),
         ("the capture sees old packets if the sockets are not destroyed", Silences.control),
-        ("with a shared disk the node is reset",
-         functools.partial(Silences.obstacle, lines=f"pv {DISK}")),
+        ("with a shared disk the node is reset", Silences.shared_disk),
         ("with a script the node is reset",
          functools.partial(Silences.obstacle, lines="external_script /bin/true")),
         ("with a process that cannot be killed the node is reset", Silences.unkillable),
