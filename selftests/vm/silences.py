@@ -54,8 +54,8 @@ BLIND = "/run/systemd/system/tocsin-cmsrvassistd.service.d/blind.conf"
 RESTART = "systemctl daemon-reload && systemctl restart tocsin-cmsrvassistd"
 # A direct read behind the shut gate ends for no signal.
 UNKILLABLE = f"""dd if={DISK} of=/dev/null count=1 iflag=direct >/dev/null 2>&1 &
-until [ "$(cut -d' ' -f2,3 /proc/$!/stat)" = "(dd) D" ] && grep -q dio /proc/$!/stack; do
-    sleep 0.2
+until sleep 3; [ "$(cut -d' ' -f2,3 /proc/$!/stat)" = "(dd) D" ]; do
+    kill -0 $! || exit
 done
 echo $! >/sys/fs/cgroup/system.slice/nginx.service/cgroup.procs"""
 EVICTED = "evicted|not in the committed membership"
