@@ -265,6 +265,42 @@ static void service_dies_while_frozen(void **unused)
 	assert_int_equal(downtime("p", "unplanned_us"), 31);
 }
 
+/* Until it joins, n1 knows only that it is out. The loser of a tie was not isolated before. */
+static void purge_is_told(bool isolated)
+{
+	const json_t *incident;
+
+	lose("23", 1);
+	start("23", "p", 2, 2, PKG_WHY_NODE_LOST);
+	if (isolated)
+		say("1", "isolated");
+	say("1", "left asked=0 purged=1");
+	now_us += 50 * S;
+	tells(1, "isolation p:isolation:-1;");
+	incident = json_array_get(incidents_of(1, 0), 0);
+	assert_string_equal(base_json_text(incident, "headline"),
+			    "Node n1 was excluded, and ended its packages without a reset.");
+	assert_true(base_json_is(list, "died", "n1") && base_json_flag(list, "purged"));
+	assert_int_equal(downtime("p", "unplanned_us"), 0);
+	archive_tells_the_same(node[1].record);
+	say("1", "takes-part");
+	view("123", false);
+	all_tell("node_lost p:failover:2;");
+	incident = json_array_get(incidents_of(2, 0), 0);
+	assert_string_equal(base_json_text(incident, "headline"), "Node n1 was lost: it was "
+			    "excluded, and ended its packages without a reset.");
+}
+
+static void isolated_node_purges(void **unused)
+{
+	purge_is_told(true);
+}
+
+static void loser_of_a_tie_purges(void **unused)
+{
+	purge_is_told(false);
+}
+
 static void one_instance_is_enough(void **unused)
 {
 	start("123", "m instance=n2", 1, 2, PKG_WHY_ADMIN);
@@ -474,7 +510,8 @@ int main(void)
 		TEST(halted_in_its_first_start), TEST(only_the_announced_fault_is_a_drill),
 		TEST(a_stored_drill_passes_only_with_its_data),
 		TEST(last_view_dies_with_its_nodes), TEST(first_side_of_a_split_stays),
-		TEST(second_side_of_a_split_stays),
+		TEST(second_side_of_a_split_stays), TEST(isolated_node_purges),
+		TEST(loser_of_a_tie_purges),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

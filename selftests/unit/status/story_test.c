@@ -9,6 +9,7 @@
  *	# dump NODE <us> <verdict>			its crash dump
  *	# crash NODE {JSON}				more members of that answer
  *	# members NODE:STATUS...			the nodes of the status; else there is none
+ *	# no member					the status is that of a node that is none
  *	# now {JSON}					a package of the status
  *	# < text | text					the page has the first before the second
  *	# + text					a line of the page holds this
@@ -105,6 +106,8 @@ static void take_word(struct scene *scene, const char *text)
 		snprintf(scene->expected[scene->count++], 200, "%s", text);
 	} else if (!strncmp(text, "members ", 8)) {
 		take_members(scene, text + 8);
+	} else if (!strcmp(text, "no member")) {
+		scene->status = json_object();
 	} else if (!strncmp(text, "now {", 5)) {
 		assert_int_equal(json_array_append_new(json_object_get(scene->status, "packages"),
 						       json_loads(text + 4, 0, NULL)), 0);

@@ -153,6 +153,7 @@ static void fact_read(struct fold *fold, const json_t *fact)
 	} else if (fact_is(fact, "died") || fact_is(fact, "vanished") || fact_is(fact, "left")) {
 		node->gone = fact;
 		node->died = fold->now;
+		node->purged = fact_has(fact, "purged", "1");
 	}
 }
 
@@ -238,7 +239,7 @@ void incident_fold(struct fold *fold, const json_t *record)
 {
 	incident_fold_until(fold, record, (struct position){ .views = SIZE_MAX });
 	for (struct witness *node = fold->witnesses; node; node = node->next)
-		incident_node_frozen(fold, node, false);
+		incident_node_last(fold, node);
 }
 
 void incident_fold_free(struct fold *fold)

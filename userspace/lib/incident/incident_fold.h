@@ -31,6 +31,7 @@ struct moment {
  * @exclusion: the fact about its lost node
  * @elsewhere: an outage of another incident was on that node
  * @split: that node had gone on as a cluster of its own
+ * @purged: that node has ended its packages without a reset
  * @vague: @begin is only when it was noticed
  * @number: grows with each incident and outage
  * @repeats, @settled, @dropped: set by incident_choose()
@@ -44,7 +45,7 @@ struct incident {
 	struct moment begin, away, end;
 	struct outage *outages;
 	const json_t *exclusion;
-	bool elsewhere, split, vague, drill;
+	bool elsewhere, split, purged, vague, drill;
 	bool repeats, settled, dropped;
 };
 
@@ -97,6 +98,7 @@ struct unit {
 /**
  * struct witness - a node
  * @gone: what the last view has of its end
+ * @purged: that end was a purge
  * @loss, @halt: the incidents of its leaving, until it is excluded; @lost: in the view after that
  */
 struct witness {
@@ -105,6 +107,7 @@ struct witness {
 	const json_t *gone;
 	struct moment died, frozen;
 	struct incident *isolation, *loss, *halt, *lost;
+	bool purged;
 };
 
 /**
@@ -172,6 +175,8 @@ void incident_node_excluded(struct fold *fold);
 void incident_node_isolated(struct fold *fold);
 /* Gives the packages of an isolated node their outages, which end now if @over. */
 void incident_node_frozen(struct fold *fold, struct witness *node, bool over);
+/* Tells what the end of the record leaves open of a node: an isolation, or a purge. */
+void incident_node_last(struct fold *fold, struct witness *node);
 /*
  * The cluster forms now. @gap: views are missing since fold.view.
  * @trimmed: the facts that would tell how it had ended are gone

@@ -103,10 +103,11 @@ static json_t *incident_json(const struct incident *incident, const char *packag
 	for (const struct outage *outage = incident->outages; outage; outage = outage->next)
 		if (is_of(outage, package))
 			json_array_append_new(packages, outage_json(outage));
-	return utf8_pack("{s:s,s:s,s:b,s:o*,s:o,s:O,s:o,s:o,s:o}", "id", id_of(incident, id),
+	return utf8_pack("{s:s,s:s,s:b,s:o*,s:o*,s:o,s:O,s:o,s:o,s:o}", "id", id_of(incident, id),
 			 "cause", cause_names[incident->cause],
 			 "planned", incident_planned(incident),
 			 "drill", incident->drill ? json_true() : NULL,
+			 "purged", incident->purged ? json_true() : NULL,
 			 "headline", incident_headline(incident), "nodes", incident->nodes,
 			 "begin_us", time_json(incident->begin),
 			 "end_us", time_json(end_of(incident)), "packages", packages);
@@ -150,15 +151,13 @@ static bool matches(const struct incident *incident, const struct incident_query
 	       (!query->until_us || incident->begin.wall_us <= query->until_us);
 }
 
-/* A member of the last view that is known to have gone down; or NULL. */
-static json_t *died_json(const struct fold *fold)
+/* Names in @answer a member of the last view that is known to have gone down, or to have purged. */
+static void died_add(json_t *answer, const struct fold *fold)
 {
-	const char *name = NULL;
-
 	for (const struct witness *node = fold->witnesses; node; node = node->next)
 		if (fact_is(node->gone, "died"))
-			name = node->name;
-	return utf8_string(name);
+			json_object_update_new(answer, utf8_pack("{s:s,s:b}", "died", node->name,
+								 "purged", node->purged));
 }
 
 /* ---- the list ---- */
@@ -265,7 +264,7 @@ json_t *incident_list(const json_t *record, const struct incident_query *query)
 {
 	s64 since_us, until_us = query->until_us ?: query->now_us;
 	json_auto_t *sums = json_object();
-	json_t *incidents = json_array(), *died, *folded, *gap;
+	json_t *incidents = json_array(), *answer, *folded, *gap;
 	struct fold fold;
 
 	incident_fold(&fold, record);
@@ -278,14 +277,15 @@ json_t *incident_list(const json_t *record, const struct incident_query *query)
 	since_us = fold.begin_us > query->since_us ? fold.begin_us : query->since_us;
 	if (!fold.begin_us || since_us > until_us)
 		since_us = until_us;
-	died = incident_is_member(record) ? NULL : died_json(&fold);
 	folded = folded_add(sums, &fold, query);
 	gap = gap_json(&fold, since_us, until_us);
+	answer = utf8_pack("{s:I,s:I,s:o,s:o,s:[],s:o*,s:o*}", "since_us", (json_int_t)since_us,
+			   "until_us", (json_int_t)until_us, "incidents", incidents,
+			   "downtime", by_name(sums), "missing", "folded", folded, "gap", gap);
+	if (!incident_is_member(record))
+		died_add(answer, &fold);
 	incident_fold_free(&fold);
-	return utf8_pack("{s:I,s:I,s:o,s:o,s:[],s:o*,s:o*,s:o*}", "since_us", (json_int_t)since_us,
-			 "until_us", (json_int_t)until_us, "incidents", incidents,
-			 "downtime", by_name(sums), "missing", "died", died,
-			 "folded", folded, "gap", gap);
+	return answer;
 }
 
 /* A planned halt was meant to leave it down, unless it was part of a move. */
@@ -406,7 +406,7 @@ json_t *incident_case(const json_t *record, const struct incident_query *query)
 			break;
 	found = one ? case_json(one, foremost(one, query->package)) :
 		query->package && !query->id ? start_json(&fold, query) : json_object();
-	json_object_set_new(found, "died", died_json(&fold));
+	died_add(found, &fold);
 	if (has_later_tally(&fold, one, query))
 		json_object_set_new(found, "folded", json_true());
 	incident_fold_free(&fold);

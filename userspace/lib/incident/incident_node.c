@@ -89,6 +89,7 @@ void incident_node_excluded(struct fold *fold)
 	if (fact_has(fact, "clean", "0") && !fact_has(fact, "asked", "1")) {
 		loss = loss ?: incident_open(fold, CAUSE_NODE_LOST, down);
 		loss->exclusion = fact;
+		loss->purged = node->purged;
 		loss->split = json_object_get(fold->splits, base_json_text(fold->view, "hash"));
 		loss->vague = !json_object_get(fact, "lead_us") && !node->frozen.era;
 		incident_node_add(loss, node->name);
@@ -142,6 +143,7 @@ void incident_node_frozen(struct fold *fold, struct witness *node, bool over)
 			continue;
 		outage = incident_outage_open(fold, unit, incident, down);
 		outage->halt_us = timeout_of(fold) + LOOK_US;
+		outage->vague = incident->purged;
 		if (over) {
 			incident_outage_close(fold, unit, node->name);
 			unit->thawed = outage;
@@ -151,6 +153,17 @@ void incident_node_frozen(struct fold *fold, struct witness *node, bool over)
 		node->frozen.era = 0;
 		node->isolation = NULL;
 	}
+}
+
+/* A node that has purged learns only when it joins what the others have made of its loss. */
+void incident_node_last(struct fold *fold, struct witness *node)
+{
+	if (node->gone && node->purged) {
+		node->frozen = moment_first(node->frozen, node->died);
+		node->isolation = incident_open(fold, CAUSE_ISOLATION, node->frozen);
+		node->isolation->purged = true;
+	}
+	incident_node_frozen(fold, node, false);
 }
 
 /* ---- all nodes went down ---- */

@@ -29,7 +29,7 @@ static const struct field incident_fields[] = {
 	FIELD(incident, exclusion, FACT), FIELD(incident, elsewhere, FLAG),
 	FIELD(incident, vague, FLAG), FIELD(incident, drill, FLAG),
 	FIELD(incident, repeats, FLAG), FIELD(incident, settled, FLAG),
-	FIELD(incident, split, FLAG), { }
+	FIELD(incident, split, FLAG), FIELD(incident, purged, FLAG), { }
 };
 
 static const struct field outage_fields[] = {
@@ -54,7 +54,8 @@ static const struct field witness_fields[] = {
 	FIELD(witness, name, TEXT), FIELD(witness, gone, FACT),
 	FIELD(witness, died, MOMENT), FIELD(witness, frozen, MOMENT),
 	FIELD(witness, isolation, INCIDENT), FIELD(witness, loss, INCIDENT),
-	FIELD(witness, halt, INCIDENT), FIELD(witness, lost, INCIDENT), { }
+	FIELD(witness, halt, INCIDENT), FIELD(witness, lost, INCIDENT),
+	FIELD(witness, purged, FLAG), { }
 };
 
 static const struct field mark_fields[] = {
@@ -218,7 +219,8 @@ json_t *incident_state_save(const struct fold *fold)
 		if (has_state(unit))
 			json_array_insert_new(units, 0, fields_save(&refs, unit_fields, unit));
 	for (const struct witness *node = fold->witnesses; node; node = node->next)
-		if (node->gone || node->isolation || node->loss || node->halt || node->lost)
+		if (node->gone || node->isolation || node->loss || node->halt || node->lost ||
+		    node->purged)
 			json_array_append_new(witnesses, fields_save(&refs, witness_fields, node));
 	json_object_update_new(state, utf8_pack(
 		"{s:o,s:o,s:o,s:o*,s:o,s:o}", "incidents", incidents, "units", units,

@@ -81,7 +81,8 @@ json_t *incident_outage_reason(const struct outage *outage)
 	if (outage->incident->cause == CAUSE_CLUSTER_DOWN)
 		return utf8_string("the whole cluster went down");
 	if (outage->incident->cause == CAUSE_ISOLATION)
-		return utf8_string("its node had no quorum");
+		return utf8_string(outage->incident->purged ? "its node was excluded" :
+				   "its node had no quorum");
 	if (outage->incident->cause == CAUSE_NODE_LOST && lost)
 		return utf8_sprintf("node %s was lost", lost);
 	if (outage->incident->cause == CAUSE_SERVICE && fact_has(fact, "primary", "1") &&
@@ -149,6 +150,9 @@ static json_t *cause_headline(const struct incident *incident)
 	char names[NAMES_MAX];
 
 	names_of(incident->nodes, names);
+	if (incident->purged && !incident->split)
+		return utf8_sprintf("Node %s was %sexcluded, and ended its packages without a "
+				    "reset.", names, incident->exclusion ? "lost: it was " : "");
 	switch (incident->cause) {
 	case CAUSE_NODE_LOST:
 		return utf8_sprintf("Node %s %s.", names,

@@ -219,11 +219,11 @@ static const struct event_kind event_kinds[] = {
 	  "Node @TOCSIN_PEER@ is down, but storage may still have that node's writes in a queue. "
 	  "The key wait_ns says how much longer the package waits.", "", NULL },
 	{ "left", "dc00872e81be4011bb72c5c536925d89", LOG_INFO,
-	  "incarnation, asked",
+	  "incarnation, asked, purged",
 	  "@TOCSIN_NODE@ has left the cluster",
 	  "The node is no longer a member. The key asked is 1 after cmhaltnode, cmhaltcl or a "
 	  "shutdown. The key is 0 if cmcld restarts on purpose, in order to join the cluster "
-	  "again.", "", NULL },
+	  "again. The key purged is 1 after purge-end.", "", NULL },
 	{ "toc-request", "77dbaa2856154b3e95cc00dbaea1107c", LOG_CRIT,
 	  "why, text",
 	  "@TOCSIN_NODE@ resets itself now: @TOCSIN_WHY@",

@@ -324,7 +324,7 @@ void story_now(struct story_case *c, const struct story_question *question)
 			   "ISOLATION_TIMEOUT ends; see no-answer.rst. If the other nodes are "
 			   "powered off, see --powered-off in lost-site.rst.");
 	if (c->status && !is_known(c) && json_object_get(c->found, "died"))
-		story_say(c, "answer", STORY_RECORD_ENDS, base_json_text(c->found, "died"));
+		story_say(c, "answer", STORY_RECORD_ENDS(c->found));
 	if (*base_json_text(c->story, "lost"))
 		lost_node(c, base_json_text(c->story, "lost"), question);
 	if (c->first)

@@ -301,7 +301,8 @@ void story_page_write(FILE *out, const json_t *story, bool all)
 
 /* ---- the list of incidents ---- */
 
-static void outage_write(FILE *out, const json_t *item)
+/* @ended: the record does not reach until now */
+static void outage_write(FILE *out, const json_t *item, bool ended)
 {
 	const char *from = base_json_text_or(item, "from", "?"), *to = base_json_text(item, "to");
 	bool moved = *to && strcmp(from, to);
@@ -320,7 +321,7 @@ static void outage_write(FILE *out, const json_t *item)
 		 json_is_integer(json_object_get(item, "outage_us")) ? length :
 		 base_json_int(item, "up_us") ? "down for an unknown time" :
 		 base_json_int(item, "removed_us") ? "down until it was removed" :
-		 "has not run since");
+		 ended ? "has no recorded start since" : "has not run since");
 	fprintf(out, "%*s", 2 * INDENT, "");
 	put(out, 2 * INDENT, text);
 }
@@ -389,6 +390,7 @@ void story_list_write(FILE *out, const json_t *answer)
 	const json_t *folded = json_object_get(answer, "folded");
 	const json_t *gap = json_object_get(answer, "gap");
 	bool any = json_array_size(all) || json_array_size(folded);
+	bool ended = json_object_get(answer, "died");
 	char since[48], until[48], period[120];
 	size_t i, k;
 
@@ -405,15 +407,17 @@ void story_list_write(FILE *out, const json_t *answer)
 			base_json_text(incident, "id"), INDENT, "");
 		put(out, INDENT, base_json_text(incident, "headline"));
 		json_array_foreach(json_object_get(incident, "packages"), k, item)
-			outage_write(out, item);
+			outage_write(out, item, ended);
 	}
 	folded_write(out, folded);
 	downtimes_write(out, json_object_get(answer, "downtime"));
 	if (gap)
 		fprintf(out, "\nThis node's record may lack incidents %s.\n",
 			period_text(gap, period, sizeof(period)));
-	if (json_object_get(answer, "died"))
-		fprintf(out, "\n" STORY_RECORD_ENDS "\n", base_json_text(answer, "died"));
+	if (ended) {
+		fprintf(out, "\n" STORY_RECORD_ENDS(answer));
+		fputc('\n', out);
+	}
 	if (json_array_size(json_object_get(answer, "missing")))
 		fputc('\n', out);
 	evidence(out, answer);

@@ -10,8 +10,11 @@
 
 #define STORY_UNKNOWN	INT64_MIN	/* of a time */
 #define US_PER_MS	1000
-#define STORY_RECORD_ENDS "The record ends when %s went down without being halted. " \
-			  "What has happened since is not known."
+/* A format and its arguments, for a list or a case that has "died". */
+#define STORY_RECORD_ENDS(answer) \
+	"The record ends when %s %s. What has happened since is not known.", \
+	base_json_text(answer, "died"), \
+	base_json_flag(answer, "purged") ? "was excluded" : "went down without being halted"
 
 /**
  * struct story_event - one event

@@ -62,6 +62,20 @@ static bool say_last_words(struct story_case *c, const char *node, s64 from_us, 
 	return false;
 }
 
+/* The record ends with this purge. */
+static void tell_purge(struct story_case *c, const json_t *incident, s64 begin_us)
+{
+	const json_t *nodes = json_object_get(incident, "nodes");
+	const char *node = json_string_value(json_array_get(nodes, 0)) ?: "";
+
+	json_object_set_new(c->story, "purged", json_true());
+	if (c->package)
+		story_say(c, "answer", "Package %s had been on %s.", c->package, node);
+	say_last_words(c, node, begin_us - NEAR_US, INT64_MAX);
+	story_todo(c, "ip -s link", "On %s: find out why its heartbeat networks failed. cmviewcl "
+		   "there says why it has not joined.", node);
+}
+
 static void tell_blackout(struct story_case *c, s64 begin_us, s64 end_us)
 {
 	s64 length_us = story_sane(base_json_int(c->found, "length_us"));
@@ -98,7 +112,9 @@ void story_whole(struct story_case *c)
 	json_object_update_new(c->story, utf8_pack(
 		"{s:s,s:I,s:I}", "headline", base_json_text(incident, "headline"),
 		"begin_us", (json_int_t)begin_us, "end_us", (json_int_t)end_us));
-	if (!strcmp(c->kind, "isolation"))
+	if (base_json_flag(incident, "purged") && base_json_is(incident, "cause", "isolation"))
+		tell_purge(c, incident, begin_us);
+	else if (!strcmp(c->kind, "isolation"))
 		tell_isolation(c, begin_us, end_us);
 	else if (!strcmp(c->kind, "cluster_down"))
 		tell_blackout(c, begin_us, end_us);

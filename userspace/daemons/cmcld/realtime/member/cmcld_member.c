@@ -159,7 +159,8 @@ static void do_toc(struct cmcld *cmcld, enum member_reason reason)
 static void do_left(struct cmcld *cmcld, bool asked)
 {
 	cmcld->member->left = true;
-	cmcld_event("left", "incarnation=%016" PRIx64 " asked=%d", cmcld->incarnation, asked);
+	cmcld_event("left", "incarnation=%016" PRIx64 " asked=%d purged=%d", cmcld->incarnation,
+		    asked, cmcld_purge_begun(cmcld));
 	cmcld_admin_left(cmcld, asked);
 	cmcld_tell(cmcld, CMCLD_TELL_LEFT, asked, "", 0);
 }
