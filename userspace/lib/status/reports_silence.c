@@ -62,7 +62,7 @@ json_t *reports_silence(const json_t *reports, const json_t *status, const char 
 		return costs("none", "it is the only member");
 	if (base_json_flag(fencing, "arbiter"))
 		return fenced ? costs("power_off", "its partner may switch it off in a tie") :
-		       costs("none", "its partner cannot switch it off, so its packages run on");
+		       costs("none", "its partner cannot break a tie, so its packages run on");
 	if (base_json_is(isolation, "mode", "idle"))
 		return costs("none", "it runs nothing");
 	if (fenced)
