@@ -301,6 +301,21 @@ static void loser_of_a_tie_purges(void **unused)
 	purge_is_told(false);
 }
 
+/* The journal of that boot may be gone. */
+static void isolation_outlasts_a_reset(void **unused)
+{
+	json_auto_t *found = NULL;
+
+	say("1", "isolated");
+	lose("23", 1);
+	start("23", "p", 2, 2, PKG_WHY_NODE_LOST);
+	boot("1", now_us, 0);
+	view("123", false);
+	all_tell("node_lost p:failover:3;");
+	found = incident_case(node[2].record, &(struct incident_query){ 0 });
+	assert_string_equal(base_json_text(json_object_get(found, "isolated"), "node"), "n1");
+}
+
 static void one_instance_is_enough(void **unused)
 {
 	start("123", "m instance=n2", 1, 2, PKG_WHY_ADMIN);
@@ -511,7 +526,7 @@ int main(void)
 		TEST(a_stored_drill_passes_only_with_its_data),
 		TEST(last_view_dies_with_its_nodes), TEST(first_side_of_a_split_stays),
 		TEST(second_side_of_a_split_stays), TEST(isolated_node_purges),
-		TEST(loser_of_a_tie_purges),
+		TEST(loser_of_a_tie_purges), TEST(isolation_outlasts_a_reset),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

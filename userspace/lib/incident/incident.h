@@ -92,6 +92,7 @@ json_t *incident_list(const json_t *record, const struct incident_query *query);
  * the list, and "package", one of its packages with "before" and "steps": the events of its
  * records. A package that was asked for and has only been started has no incident.
  * "died" names a member of the last view that is known to have gone down, or has "purged".
+ * "isolated" is the event of an isolation from which the lost node has not returned.
  * "split" is true if the lost node had gone on as a cluster of its own.
  * "folded" is true if the record has only the number of some later incidents.
  */

@@ -154,6 +154,8 @@ static void fact_read(struct fold *fold, const json_t *fact)
 		node->gone = fact;
 		node->died = fold->now;
 		node->purged = fact_has(fact, "purged", "1");
+		if (*fact_text(fact, "asked"))
+			node->isolated = NULL;
 	}
 }
 

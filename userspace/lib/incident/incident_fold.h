@@ -29,6 +29,7 @@ struct moment {
  * struct incident
  * @away: until @end its nodes did not serve; @begin is earlier if an outage is
  * @exclusion: the fact about its lost node
+ * @isolated: that of the isolation from which that node has not returned
  * @elsewhere: an outage of another incident was on that node
  * @split: that node had gone on as a cluster of its own
  * @purged: that node has ended its packages without a reset
@@ -44,7 +45,7 @@ struct incident {
 	json_t *nodes;
 	struct moment begin, away, end;
 	struct outage *outages;
-	const json_t *exclusion;
+	const json_t *exclusion, *isolated;
 	bool elsewhere, split, purged, vague, drill;
 	bool repeats, settled, dropped;
 };
@@ -99,12 +100,13 @@ struct unit {
  * struct witness - a node
  * @gone: what the last view has of its end
  * @purged: that end was a purge
+ * @isolated: the fact, until the isolation is over or the node leaves
  * @loss, @halt: the incidents of its leaving, until it is excluded; @lost: in the view after that
  */
 struct witness {
 	struct witness *next;
 	const char *name;
-	const json_t *gone;
+	const json_t *gone, *isolated;
 	struct moment died, frozen;
 	struct incident *isolation, *loss, *halt, *lost;
 	bool purged;

@@ -336,6 +336,7 @@ static json_t *case_json(const struct incident *incident, const struct outage *o
 		json_object_set_new(found, "split", json_true());
 	json_object_set_new(found, "over_us", time_json(incident->end));
 	json_object_set_new(found, "exclusion", json_deep_copy(incident->exclusion));
+	json_object_set_new(found, "isolated", json_deep_copy(incident->isolated));
 	if (!outage)
 		return found;
 	json_object_update_new(package, utf8_pack(

@@ -90,6 +90,7 @@ void incident_node_excluded(struct fold *fold)
 		loss = loss ?: incident_open(fold, CAUSE_NODE_LOST, down);
 		loss->exclusion = fact;
 		loss->purged = node->purged;
+		loss->isolated = node->isolated;
 		loss->split = json_object_get(fold->splits, base_json_text(fold->view, "hash"));
 		loss->vague = !json_object_get(fact, "lead_us") && !node->frozen.era;
 		incident_node_add(loss, node->name);
@@ -114,6 +115,7 @@ void incident_node_isolated(struct fold *fold)
 		fold->isolation = incident_open(fold, CAUSE_ISOLATION, begin);
 	node->frozen = begin;
 	node->isolation = fold->isolation;
+	node->isolated = fold->fact;
 }
 
 void incident_node_frozen(struct fold *fold, struct witness *node, bool over)
@@ -152,6 +154,7 @@ void incident_node_frozen(struct fold *fold, struct witness *node, bool over)
 	if (over) {
 		node->frozen.era = 0;
 		node->isolation = NULL;
+		node->isolated = NULL;
 	}
 }
 

@@ -29,7 +29,8 @@ static const struct field incident_fields[] = {
 	FIELD(incident, exclusion, FACT), FIELD(incident, elsewhere, FLAG),
 	FIELD(incident, vague, FLAG), FIELD(incident, drill, FLAG),
 	FIELD(incident, repeats, FLAG), FIELD(incident, settled, FLAG),
-	FIELD(incident, split, FLAG), FIELD(incident, purged, FLAG), { }
+	FIELD(incident, split, FLAG), FIELD(incident, purged, FLAG),
+	FIELD(incident, isolated, FACT), { }
 };
 
 static const struct field outage_fields[] = {
@@ -55,7 +56,7 @@ static const struct field witness_fields[] = {
 	FIELD(witness, died, MOMENT), FIELD(witness, frozen, MOMENT),
 	FIELD(witness, isolation, INCIDENT), FIELD(witness, loss, INCIDENT),
 	FIELD(witness, halt, INCIDENT), FIELD(witness, lost, INCIDENT),
-	FIELD(witness, purged, FLAG), { }
+	FIELD(witness, purged, FLAG), FIELD(witness, isolated, FACT), { }
 };
 
 static const struct field mark_fields[] = {

@@ -96,6 +96,15 @@ static const struct story_event *disk_fault(const struct story_case *c)
 			   c->agreed_us);
 }
 
+/* Did cmcld next start on the lost node in another boot than @boot? */
+static bool rebooted_after(const struct story_case *c, const char *boot)
+{
+	const struct story_event *start = story_first(c->events, "takes-part", "node", c->lost,
+						      c->agreed_us, INT64_MAX);
+
+	return start && *boot && *start->boot && strcmp(start->boot, boot);
+}
+
 /* Tells how the lost node has ended its packages, if it has tried to. Return: whether it has. */
 static bool say_purge(struct story_case *c)
 {
@@ -114,6 +123,9 @@ static bool say_purge(struct story_case *c)
 		return false;
 	story_say(c, "seen", "%s began to end its packages behind shut gates: %s.", c->lost,
 		  story_field(begin, "why"));
+	if (!end && rebooted_after(c, begin->boot))
+		story_say(c, "seen", "%s rebooted before it had ended them. Its kernel resets it "
+			  "if they take too long.", c->lost);
 	if (!end)
 		return true;
 	story_say(c, "answer", "%s was cut off and excluded. It ended its packages in %s, %s.",
@@ -122,6 +134,14 @@ static bool say_purge(struct story_case *c)
 		  "without a reset, and joined again" : "and was not reset");
 	json_object_set_new(c->story, "purged", json_true());
 	return true;
+}
+
+/* The record of incidents has it even if the journal has not survived the reset. */
+static const json_t *recorded_isolation(const struct story_case *c)
+{
+	const json_t *fact = json_object_get(c->found, "isolated");
+
+	return base_json_is(fact, "node", c->lost) ? fact : NULL;
 }
 
 static bool say_own_words(struct story_case *c)
@@ -147,7 +167,7 @@ static bool say_own_words(struct story_case *c)
 			  c->lost,
 			  story_field(risk, "lease"), story_has(risk, "lease", "safety") ?
 			  "its cmcld got no CPU time" : "no majority acknowledged its heartbeats");
-	if (own(c, "isolated"))
+	if (own(c, "isolated") || recorded_isolation(c))
 		story_say(c, "seen", "%s isolated itself, and waited for a quorum.", c->lost);
 	if (late)
 		story_say(c, "seen", "On %s cmcld could not run for %s.", c->lost,
@@ -349,7 +369,13 @@ static void lost_cause(struct story_case *c)
 	if (dog)
 		story_say(c, "seen", "The hardware watchdog reset %s: its kernel had stopped.",
 			  c->lost);
-	if (own_words || purge || dump || dog || deliberate)
+	if (purge || dump || dog || deliberate)
+		return;
+	if (!switched && rebooted_after(c, base_json_text(recorded_isolation(c), "boot"))) {
+		story_say(c, "seen", "%s rebooted before it had a quorum again.", c->lost);
+		return;
+	}
+	if (own_words)
 		return;
 	if (switched && !alive)
 		guess_switched(c);
