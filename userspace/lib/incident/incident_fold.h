@@ -29,8 +29,10 @@ struct moment {
  * struct incident
  * @away: until @end its nodes did not serve; @begin is earlier if an outage is
  * @exclusion: the fact about its lost node
+ * @isolated: that of the isolation from which that node has not returned
  * @elsewhere: an outage of another incident was on that node
  * @split: that node had gone on as a cluster of its own
+ * @purged: that node has ended its packages without a reset
  * @vague: @begin is only when it was noticed
  * @number: grows with each incident and outage
  * @repeats, @settled, @dropped: set by incident_choose()
@@ -43,8 +45,8 @@ struct incident {
 	json_t *nodes;
 	struct moment begin, away, end;
 	struct outage *outages;
-	const json_t *exclusion;
-	bool elsewhere, split, vague, drill;
+	const json_t *exclusion, *isolated;
+	bool elsewhere, split, purged, vague, drill;
 	bool repeats, settled, dropped;
 };
 
@@ -97,14 +99,17 @@ struct unit {
 /**
  * struct witness - a node
  * @gone: what the last view has of its end
+ * @purged: that end was a purge
+ * @isolated: the fact, until the isolation is over or the node leaves
  * @loss, @halt: the incidents of its leaving, until it is excluded; @lost: in the view after that
  */
 struct witness {
 	struct witness *next;
 	const char *name;
-	const json_t *gone;
+	const json_t *gone, *isolated;
 	struct moment died, frozen;
 	struct incident *isolation, *loss, *halt, *lost;
+	bool purged;
 };
 
 /**
@@ -172,6 +177,8 @@ void incident_node_excluded(struct fold *fold);
 void incident_node_isolated(struct fold *fold);
 /* Gives the packages of an isolated node their outages, which end now if @over. */
 void incident_node_frozen(struct fold *fold, struct witness *node, bool over);
+/* Tells what the end of the record leaves open of a node: an isolation, or a purge. */
+void incident_node_last(struct fold *fold, struct witness *node);
 /*
  * The cluster forms now. @gap: views are missing since fold.view.
  * @trimmed: the facts that would tell how it had ended are gone
