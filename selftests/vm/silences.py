@@ -24,6 +24,7 @@ from replicas import PATIENCE_S
 
 OPTIONS = None      # of selftests/vm/run
 SHORTEST_S, LONGEST_S = 0.5, 120
+DEFAULT_TIMEOUT_S = 4       # MEMBER_TIMEOUT on virtual machines
 HOST, PORT = network.address("data", network.CLIENT_INDEX), 7003
 WEB = old_work.Work(network.address("data", 83), calls=PORT)
 DATABASE = old_work.Work(replicas.ADDRESS, serves=5432)
@@ -72,7 +73,7 @@ def lengths(count, seed):
 class Silences:
     def __init__(self, lab, timeout_s):
         self.lab = lab
-        self.timeout_s = timeout_s or 1
+        self.timeout_s = timeout_s or DEFAULT_TIMEOUT_S
         head = "CLUSTER_NAME demo\n"
         if timeout_s:
             head += f"MEMBER_TIMEOUT {timeout_s}s\nSAFETY_TIMEOUT {min(5 * timeout_s, 30)}s\n"
@@ -130,7 +131,7 @@ class Silences:
             end_ms = self.lab.now_ms() + 1000 * seconds
             self.lab.networks.interrupt(seconds, *self._sides(node))
             # The others may just be agreeing on its exclusion.
-            time.sleep(max(0, 3 * self.timeout_s - seconds))
+            time.sleep(max(0, 1.5 * self.timeout_s - seconds))
             self.site.wait_members(self.lab.nodes)
             self._await_web()
             settle()
@@ -220,7 +221,7 @@ class Silences:
             late = old_work.late(packets, str(node), work)
             check(not late, f"{len(late or ())} packets after the takeover: {(late or ())[:5]}")
             check(late is None or purged, f"{work.address} has moved without a purge")
-            check(late is not None or seconds < 30 * self.timeout_s,
+            check(late is not None or seconds < 8 * self.timeout_s,
                   f"the capture has no takeover of {work.address}")
 
     def summary(self):
