@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/ip/neighbour.c lib/ip/neighbour_[!p]*.c
+// rooms: lib/ip/neighbour.c lib/ip/neighbour_[!pq]*.c
 // libs: -lgnutls
 /* Any bytes as an ARP packet, a neighbour advertisement and a twin's frame. */
 #include <stdlib.h>
