@@ -198,7 +198,7 @@ class Silences:
             node.run("cmhaltpkg other; cmdeleteconf -f -p other", PATIENCE_S)
 
     def shared_disk(self):
-        self.lab.nodes[0].run(f"mkfs.ext4 -q {DISK}", PATIENCE_S)
+        self.lab.nodes[0].run(f"mkfs.ext4 -q {DISK} && mkdir -p /srv/other", PATIENCE_S)
         self.obstacle(f"fs_name {DISK}\nfs_directory /srv/other\nfs_type ext4")
 
     def unkillable(self):
