@@ -4,11 +4,22 @@ the next one is frozen and thawed; every row that a client saw committed is ther
 writes at a time."""
 import time
 
-from demo.database import DISK, GROUP, PACKAGE, Database
+from demo.database import DISK, DISK_MB, GROUP, PACKAGE, Database
 from lab import storage, testbed
 from pair import check
 
 FROZEN_S = 15
+BLOCK = 4096
+LAST_BLOCK = (DISK_MB << 20) - BLOCK    # the volume group leaves it free
+# Overwrites that block all the time, and ignores errors.
+WRITER = f"""import contextlib, itertools, mmap, os, sys, time
+disk, block = os.open(sys.argv[1], os.O_WRONLY | os.O_DIRECT), mmap.mmap(-1, {BLOCK})
+for count in itertools.count(1):
+    block[:8] = count.to_bytes(8)
+    with contextlib.suppress(OSError):
+        os.pwrite(disk, block, {LAST_BLOCK})
+    time.sleep(0.02)
+"""
 
 
 class Moves(Database):
@@ -60,22 +71,31 @@ class Moves(Database):
         self.lab.note(f"database: {self.rows.longest_pause(since):.1f} s without a commit")
         self._all_there()
 
+    def _last_block(self):
+        return self.store.read(DISK, LAST_BLOCK, BLOCK)
+
     def freeze(self):
-        """What a node has in its memory when it stops reaches the disk never again."""
+        """The node's clock stops with it, and it hears of nobody afterwards.  So it does write,
+        and only the reservation protects the disk."""
         owner = self.owner()
+        owner.start(f"python3 - {self.store.device(owner, DISK)}", WRITER.encode())
+        self.lab.wait(f"{owner} to write the last block", lambda: any(self._last_block()), 60)
         since = time.monotonic()
         owner.freeze()
+        self.lab.networks.partition([str(owner)],
+                                    [str(node) for node in self.lab.nodes if node is not owner])
         self.wait_moved(owner)
-        before = self.store.written(DISK)[str(owner)]
         time.sleep(max(0.0, since + FROZEN_S - time.monotonic()))
+        before, block = self.store.counts(DISK, owner), self._last_block()
         owner.thaw()
-        # The target forgets a session that has ended: it has to be there at first.
-        after = self.store.written(DISK).get(str(owner))
-        check(after is not None, f"the target cannot tell what {owner} wrote")
+        self.lab.wait(f"{owner} to try a write",
+                      lambda: self.store.counts(DISK, owner).writes > before.writes, 60)
         self.wait_commits()
-        after = max(after, self.store.written(DISK).get(str(owner), 0))
-        self.lab.note(f"{owner}: {before} bytes written when frozen, {after} after the thaw")
-        check(after == before, f"{owner} wrote after it was thawed")
+        after = self.store.counts(DISK, owner)
+        writes, refused = after.writes - before.writes, after.errors - before.errors
+        print(f"# after the thaw {owner} sent {writes} writes; {refused} commands were refused")
+        check(refused >= writes and self._last_block() == block,
+              f"{owner} wrote after it was thawed")
         self._all_there()
 
     def _all_there(self):

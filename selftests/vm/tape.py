@@ -39,7 +39,7 @@ class Tape(pair.Pair):
             node.run(f"mkdir -p /srv/data && head -c {DATA_MB}M /dev/urandom >/srv/data/file")
         self.first.start(f"exec tar -b 64 -cf $(cmtape claim {DRIVE}) -C /srv data")
         self.lab.wait("the backup to be under way", lambda: UNDER_WAY <
-                      self.store.written("drive").get("node1", 0) < DATA_MB << 20, 120)
+                      self.store.counts("drive", "node1").write_bytes < DATA_MB << 20, 120)
         self.first.power_off()
         self.second.run(f"mt -f $(cmtape claim {DRIVE}) rewind && "
                         f"tar -b 64 -cf $(cmtape claim {DRIVE}) -C /srv data", timeout=300)

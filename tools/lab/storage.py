@@ -8,8 +8,9 @@ disks are outside of every machine and cost no emulation.
     store.disk("db", 256)
     store.tape("drive")
     store.connect(lab.nodes)              # /dev/disk/by-id/scsi-..., see device()
-    store.written("db")                   # {node's name: bytes written by it}
+    store.counts("db", "node1").writes    # how many writes it has sent
 """
+import collections
 import os
 import re
 import subprocess
@@ -23,6 +24,8 @@ DISKS = "iqn.2026-12.lab.tocsin:disks"
 INITIATOR = "iqn.2026-12.lab.tocsin:"
 TAPE_MB = 64
 MODULES = "iscsi_tcp sd_mod st sg"
+# tgt counts a write also if it refuses it.  Errors are those of all commands.
+Counts = collections.namedtuple("Counts", "write_bytes writes errors")
 
 
 def log_in(node, addresses):
@@ -60,6 +63,10 @@ class Storage:
     def _address(net):
         return network.address(net, network.CLIENT_INDEX)
 
+    @staticmethod
+    def _path(name):
+        return os.path.join(sandbox.scratch(), "iscsi." + name)
+
     def close(self):
         self._daemon.kill()
         self._daemon.wait()
@@ -84,14 +91,14 @@ class Storage:
 
     def disk(self, name, size_mb):
         """Adds a disk; its serial number is its name in capitals."""
-        path = os.path.join(sandbox.scratch(), "iscsi." + name)
+        path = self._path(name)
         with open(path, "wb") as dst:
             dst.truncate(size_mb << 20)
         self._unit(name, path)
 
     def tape(self, name):
         """Adds a tape drive with a medium in it."""
-        path = os.path.join(sandbox.scratch(), "iscsi." + name)
+        path = self._path(name)
         subprocess.run(["tgtimg", "--op", "new", "--device-type", "tape", "--barcode",
                         "T0000001", "--size", str(TAPE_MB), "--type", "data", "--file",
                         path], check=True, capture_output=True)
@@ -126,23 +133,17 @@ class Storage:
 
     # -- what the target knows -------------------------------------------
 
-    def written(self, name):
-        """Bytes that each node has written to a disk since it logged in."""
-        return {node: done for node, (done, _) in self._counts(name).items()}
+    def read(self, name, offset, size):
+        """What is on a disk."""
+        with open(self._path(name), "rb", buffering=0) as disk:
+            return os.pread(disk.fileno(), size, offset)
 
-    def refused(self, name):
-        """Commands of each node that ended with an error, reservation conflicts too."""
-        return {node: errors for node, (_, errors) in self._counts(name).items()}
-
-    def _counts(self, name):
-        number = 1 + self._serials.index(name.upper())
-        sessions = dict(re.findall(rf"I_T nexus: (\d+)\s+Initiator: {re.escape(INITIATOR)}(\S+)",
-                                   self._admin("show", "target")))
-        counts = {}
-        for line in self._admin("stat", "sys").splitlines()[1:]:
-            words = line.split()
-            node = sessions.get(words[2])
-            if words[1] == str(number) and node:
-                done, errors = counts.get(node, (0, 0))
-                counts[node] = done + int(words[9]), errors + int(words[11])
-        return counts
+    def counts(self, name, node):
+        """What a node has sent to a device since it logged in; None if it is not logged in."""
+        number = str(1 + self._serials.index(name.upper()))
+        sessions = re.findall(rf"I_T nexus: (\d+)\s+Initiator: {re.escape(INITIATOR)}{node}\s",
+                              self._admin("show", "target"))
+        rows = [[int(word) for word in words[9:12]]
+                for words in map(str.split, self._admin("stat", "sys").splitlines()[1:])
+                if words[1] == number and words[2] in sessions]
+        return Counts(*map(sum, zip(*rows))) if rows else None
