@@ -108,13 +108,19 @@ CHANGE_NOTHING = (
     "cmquerycl cmmakepkg cmmigratepkg cmcheckconf cmgetconf cmversion cmgetresource cmeval "
     "stquerycl stcheckconf cmviewcl cmwhy cmreadlog cmcrash cmresserviced cmcompare "
     "cmscancl cmviewconf cmgetpkgenv").split()
+ON_NODE = r"(?!node)(\w[\w-]*) (node\d)$"
 # What the judge takes a verb of tocsin for.
 MEANINGS = {
     "start --cluster": "cmruncl", "stop --cluster": "cmhaltcl", "delete --cluster": "cmdeleteconf",
-    "delete -f (?=\\w)": "cmdeleteconf -f -p ", "undo": "cmapplyconf --restart --undo",
+    "delete -f (?=\\w)": "cmdeleteconf -f -p ", "undo --list": "cmgetconf --history",
+    "undo --no-restart": "cmapplyconf --undo", "undo": "cmapplyconf --restart --undo",
     "apply": "cmapplyconf --restart", "patch": "cmdo --rolling",
     "retire": "cmhaltnode; cmapplyconf; cmkeygen -r; cmdeploycl --retire",
-    r"move( -v)? m2\b": r"cmmovepkg\1 p4",
+    r"move( -v)? m2\b": r"cmmovepkg\1 p4", rf"move {ON_NODE}": r"cmmovepkg -n \2 \1",
+    "maintain --end": "cmmodpkg -m off", "maintain": "cmmodpkg -m on",
+    rf"start --enable {ON_NODE}": r"cmmodpkg -e -n \2 \1", "start --enable": "cmmodpkg -e",
+    r"start ([pm]\d|db|db-primary)$": r"cmmodpkg -e \1; cmrunpkg \1",
+    "start(?= --bring-back)": "cmrunnode", rf"stop {ON_NODE}": r"cmhaltpkg -n \2 \1",
     r"start(?= node\d$)": "cmrunnode", r"stop(?=( -f)? node\d$)": "cmhaltnode",
     "start": "cmrunpkg", "stop": "cmhaltpkg", "restart": "cmrestartpkg", "move": "cmmovepkg",
     "standby": "cmhaltnode --standby", "edit": "cmapplyconf --restart --edit", "drill": "cmdrill"}

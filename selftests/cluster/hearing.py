@@ -144,8 +144,8 @@ class Hearing:
     def _try_moves(self, node, told):
         """Notes in each advised move what the coordinator has against it."""
         for todo in told["todo"] if told else ():
-            if (todo["command"] or "").startswith("cmmovepkg "):
-                trial = todo["command"].replace("cmmovepkg", "cmmovepkg -f -t")
+            if (todo["command"] or "").startswith(("tocsin move ", "cmmovepkg ")):
+                trial = re.sub("^(tocsin move|cmmovepkg)", r"\1 -f -t", todo["command"])
                 todo["refusal"] = self.world.ask(node, f"{trial} 2>&1 >/dev/null; true") or ""
 
     def _alerts(self):

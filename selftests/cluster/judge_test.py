@@ -213,6 +213,12 @@ def test_advice():
     assert advice.commands("cmrunpkg: p1: run cmmodpkg -e -n <node> <package>, or "
                            "cmvgchange -a n vg_a on node2; then cmmodpkg -m off p1.") == [
         ("cmvgchange -a n vg_a", "node2"), ("cmmodpkg -m off p1", None)]
+    assert advice.commands("tocsin start: p1: run tocsin start --enable <package> <node>, or "
+                           "tocsin stop --cluster on node2; see tocsin undo --list, then "
+                           "cmmodpkg -d p1, then tocsin start --enable p1 node1.") == [
+        ("tocsin stop --cluster", "node2"), ("cmmodpkg -d p1", None),
+        ("tocsin start --enable p1 node1", None)]
+    assert advice.advises_itself("cmmodpkg -e -n node1 p1", "run tocsin start --enable p1 node1")
     assert advice.advises_itself("cmruncl -f -n node1",
                                  "to start without the missing nodes: cmruncl -n node1")
     assert not advice.advises_itself("cmhaltpkg p1", "then cmhaltpkg p1 to try again")

@@ -7,7 +7,7 @@ import re
 
 # These succeed in silence, or cron would mail their notes.
 SILENT = r"cm(run|move|restart)pkg( -f| -n node\d| [pm]\d)+"
-NOTE = "because AUTO_RUN is disabled; run cmmodpkg"
+NOTE = "because AUTO_RUN is disabled; run "
 # Deeds after which a cmclconfd may really need a restart.
 TROUBLE = r"^down |^off |fault (?!none)|systemctl|kill|nft|iptables|ip |key|cmclconfd"
 

@@ -5,6 +5,7 @@ The rules yield as those of said_past.py.  A status of None means that no node i
 """
 import re
 
+from commands import meaning
 from past import DELAYS, SLACK_S
 from said_past import UNKNOWN
 from world import instances
@@ -92,7 +93,7 @@ def story(past, status, told):
             yield verdict, f'"{text}" But {truth}'
     for line in filter(None, (todo["command"] for todo in told["todo"])):
         # The first command of a line changes what the others find.
-        command = re.split(" *(?:;|&&)", line)[0]
+        command = meaning(re.split(" *(?:;|&&)", line)[0]).partition(";")[0]
         if (done := _is_done(status, command)) is not None:
             yield not done, f"it advises {command}, which is done already"
         if match := re.match(r"cm(?:move|run)pkg -n (node\d)", command):

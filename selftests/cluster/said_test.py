@@ -147,7 +147,10 @@ def test_now():
                                "Clients get no answer.", "AUTO_RUN is off.")))
     assert not any(right(command=command) for command in (
         "cmmodpkg -e p1", "cmmodpkg -e -n node2 p1", "cmrunpkg p1", "cmrunnode node2", "cmruncl",
-        "cmmovepkg -n node1 p1", "cmmovepkg -n node2 p1"))
+        "cmmovepkg -n node1 p1", "cmmovepkg -n node2 p1", "tocsin start p1",
+        "tocsin start --enable p1 node2", "tocsin start node2", "tocsin start --cluster",
+        "tocsin move p1 node1", "tocsin move p1 node2"))
+    assert right(command="tocsin start --enable p1 node1")
 
 
 def test_alerts():

@@ -77,6 +77,8 @@ def same_as_commands():
                               ("restart web -t", "cmrestartpkg -t web"),
                               ("standby -t n2", "cmhaltnode --standby -t n2"),
                               ("start -t n2", "cmrunnode -t n2"),
+                              ("start --enable web", "cmmodpkg -e web"),
+                              ("start --enable web n2", "cmmodpkg -e -n n2 web"),
                               ("maintain -t web n2", "cmmodpkg -m on -t -n n2 web"),
                               ("maintain --end web", "cmmodpkg -m off web"),
                               ("stop -t --cluster", "cmhaltcl -t"),
@@ -88,6 +90,7 @@ def same_as_commands():
             assert timeless(said[3]) == timeless(wanted[3]), (verb, said, wanted)
         for line in ("move web nn2", "stop web nn2", "stop n2 web", "stop", "start", "logs",
                      "move web -n", "delete -f", "delete --cluster web", "stop --cluster web",
+                     "start --enable web nn2",
                      "maintain web nn2", "reload wbe", "apply", "apply . web.conf", "save", "add",
                      "add n4 n5", "add -q qs n4", "retire -f", "retire --site a n2", "patch"):
             code, _, said, requests = node.tocsin(*line.split())

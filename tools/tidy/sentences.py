@@ -27,6 +27,7 @@ FORMATS = {
     "HOLD_FOR_TAPE_TIDYING": "cmtaped, which cleans up",
     "HOLD_FOR_VG_TIDYING": "cmlvmd, which cleans up",
     "PHRASE_ADVICE": " run cm",
+    "PHRASE_ADVICE_VERB": " run tocsin ",
     "PHRASE_DRILL": "Drill: ",
     "PHRASE_HEARD_NODE": "tocsin: node ",
     "PHRASE_HEARD_REST": " heard, incarnation ",

@@ -233,6 +233,10 @@ int verb_start(struct verb_call *call)
 		return finish(call, "cmruncl");
 	if (!call->operand_count)
 		return cmd_usage_error("name a package or a node, or give --cluster");
+	if (option_take(call, "--enable")) {
+		add(call, "-e");
+		return last_node_take(call) ?: finish(call, "cmmodpkg");
+	}
 	if (are_nodes(call))
 		return finish(call, "cmrunnode");
 	call->runner = start_packages;
@@ -376,7 +380,7 @@ int verb_check(struct verb_call *call)
 		add(call, *name);
 	}
 	code = finish_without_operands(call, "cmcheckconf");
-	if (!code)
+	if (!code && !has_option(call, "--keywords"))
 		cmd_note("no error was found");
 	return code;
 }

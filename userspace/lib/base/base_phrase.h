@@ -15,6 +15,7 @@
 #define PHRASE_NOT_STOPPED	": not stopped, it may still be active"
 /* In the error of a package: the agent names the commands that help. The agents write it. */
 #define PHRASE_ADVICE		" run cm"
+#define PHRASE_ADVICE_VERB	" run tocsin "
 
 /* The module's line about a peer that it hears, which cmcrash reads in a dump. */
 #define PHRASE_HEARD_NODE	"tocsin: node "

@@ -41,7 +41,7 @@ static const char *repair_of(const json_t *package, const struct problem_error *
 	char mount[TEXT_MAX];
 
 	/* Tocsin's own agents end their refusals with the commands that help. */
-	if (strstr(error->text, PHRASE_ADVICE))
+	if (strstr(error->text, PHRASE_ADVICE) || strstr(error->text, PHRASE_ADVICE_VERB))
 		base_str_print(text, TEXT_MAX, "Follow the advice in that error. %s", then);
 	else
 		base_str_print(text, TEXT_MAX, "%sCorrect that on %s, or in the package file "
