@@ -143,7 +143,7 @@ def check_output(tap):
         status, output, _ = install_packages(100)
         true(status == 1 and "\n500\n" in output and "build/demo-setup.log" in output, output)
     with tap.case("demo: the excerpt of cmwhy has whole paragraphs, and no closing hint"):
-        equal(demo.excerpt("a\n\nb\n  c\n\nWith -v, cmwhy shows all.\n"), "a\nb\n  c\n...")
+        equal(demo.excerpt("a\n\nb\n  c\n\nWith -v, tocsin why shows all.\n"), "a\nb\n  c\n...")
         equal(demo.excerpt("a\n\n" + "b\n" * 50 + "\nc\n"), "a\n...")
         equal(demo.excerpt("a\n" * 50), "a\n" * demo.EXCERPT_LINES + "...")
 

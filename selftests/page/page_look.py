@@ -57,7 +57,7 @@ def package_failed(stage):
     stage.headline_is("web is not running.")
     page.until_text("#headline-age", "since", "(5 min)")
     page.until_text("#problems", "run script failed (exit 1)", "What to do", "tocsin logs web",
-                    "cmmodpkg -e web")
+                    "tocsin start web")
     # What is wrong comes first.
     page.until_text("#package-list li", "failed", "web", "on no node")
     stage.shoot("package-failed")
@@ -174,7 +174,7 @@ def node_down(stage):
     stage.cluster.incidents = [incident("1", "Node n3 was lost.", 725, 5.3, "mail")]
     stage.lose_n3()
     stage.headline_is("All 3 packages are running. n3 is down.")
-    page.until_text("#problems", "n3 is down since", "(12 min)", "cmrunnode n3")
+    page.until_text("#problems", "n3 is down since", "(12 min)", "tocsin start n3")
     page.until_text("#fact-last", "12 min ago: mail runs on n1 (node failed: n3)")
     page.until_text("#fact-survival", "Yes")
     page.until_text("#events-missing", "n3")
@@ -301,7 +301,7 @@ def cmcld_down(stage):
     stage.headline("What is running is not known: cmcld does not run on n1")
     page.until_text("#package-list", "not known")
     assert "running" not in page.text("#package-list")
-    page.until_text("#problems", "The state of cluster demo is not known", "cmrunnode n1")
+    page.until_text("#problems", "The state of cluster demo is not known", "tocsin start n1")
     stage.shoot("cmcld-down")
     stage.cluster.start()
     stage.headline("All 3 packages are running.")

@@ -38,6 +38,8 @@ FORMATS = {
     "PHRASE_UNCHANGED": ". Nothing was changed",
     "UNIT_RUNS_FOR": "# Tocsin runs this unit for ",
     "UNREADY_PREFIX": "unready: ",
+    "VERB_STATUS": "tocsin status",
+    "VERB_WHY": "tocsin why",
 }
 # What other programs print, by program: the text that is looked for, or the name of its macro.
 FOREIGN = {

@@ -257,8 +257,8 @@ export function actionButton(action, short) {
 }
 
 /* A button that gives the advised @command, or null. */
-export function commandButton(command) {
-	const action = actionOf(command);
+export function commandButton(command, packages = data.packages.map((one) => one.name)) {
+	const action = actionOf(command, packages);
 
 	return action && actionButton(action);
 }

@@ -63,7 +63,8 @@ function change(origin) {
 
 export function configuration() {
 	document.getElementById("configuration").append(folder("History of changes", "/v1/history",
-		({ history }) => history.length ? [...history.map(change), hint("cmgetconf --history")] :
+		({ history }) => history.length ?
+			[...history.map(change), hint("tocsin undo --list")] :
 			["This node has recorded no change."],
 		({ history }) => history.length ? history[0].generation : 0));
 	return () => document.querySelectorAll(".folder[open]").forEach((one) => one.renew());

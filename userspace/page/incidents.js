@@ -138,7 +138,8 @@ function noteText(record) {
 
 	return (record.incidents.length || record.folded ? "" :
 		`No incident is recorded since ${clock(record.since_us / 1000)}. `) +
-		(record.folded ? "Of further incidents only the number is kept; see cmwhy --list. " : "") +
+		(record.folded ?
+			"Of further incidents only the number is kept; see tocsin why --list. " : "") +
 		(record.gap ? `The record may lack incidents before ${clock(record.gap.end_us / 1000)}. ` :
 			"") +
 		(isCurrent() ? "" : `${data.answered} is no member, so its record may be out of date. `) +

@@ -10,14 +10,14 @@ const OUTAGES = new Set(["package_down", "package_failed", "package_halt_failed"
 
 /* The commands that the page can give, with kind and verb of their action. */
 const COMMANDS = [
-	[/^cmruncl$/, "cluster", "run"],
-	[/^cmrunnode (?<name>\w\S*)$/, "node", "run"],
-	[/^cmhaltnode -f (?<name>\w\S*)$/, "node", "halt"],
-	[/^cmrunpkg (-n (?<node>\S+) )?(?<name>\w\S*)$/, "package", "run"],
-	[/^cmhaltpkg (-n (?<node>\S+) )?(?<name>\w\S*)$/, "package", "halt"],
-	[/^cmmovepkg (-n (?<node>\S+) )?(?<name>\w\S*)$/, "package", "move"],
-	[/^cmmodpkg -e (-n (?<node>\S+) )?(?<name>\w\S*)$/, "package", "enable"],
-	[/^cmmodpkg -m off (?<name>\w\S*)$/, "package", "resume"],
+	[/^tocsin start --cluster$/, "cluster", "run"],
+	[/^tocsin start (?<name>\w\S*)$/, "node", "run"],
+	[/^tocsin stop -f (?<name>\w\S*)$/, "node", "halt"],
+	[/^tocsin start (?<name>\w\S*)$/, "package", "enable"],
+	[/^tocsin start --enable (?<name>\w\S*)( (?<node>\S+))?$/, "package", "enable"],
+	[/^tocsin stop (?<name>\w\S*)( (?<node>\S+))?$/, "package", "halt"],
+	[/^tocsin move (?<name>\w\S*)( (?<node>\S+))?$/, "package", "move"],
+	[/^tocsin maintain --end (?<name>\w\S*)$/, "package", "resume"],
 ];
 
 /* One of judge.js. A notice has no colour of alarm. */
@@ -42,12 +42,15 @@ export function causeOf({ why, command }) {
 	return why.endsWith(command) && advice.test(before) ? before.replace(advice, "") : why;
 }
 
-/* The action that does what @command does: kind, name, verb and node. null: there is none. */
-export function actionOf(command) {
+/*
+ * The action that does what @command does: kind, name, verb and node. null: there is none.
+ * As for the verbs, a name is that of a node unless it is among the names of @packages.
+ */
+export function actionOf(command, packages) {
 	for (const [pattern, kind, verb] of COMMANDS) {
 		const found = pattern.exec(command);
 
-		if (found)
+		if (found && !(kind === "node" && packages.includes(found.groups.name)))
 			return { kind, verb, name: "", ...found.groups };
 	}
 	return null;

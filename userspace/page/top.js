@@ -28,7 +28,9 @@ function create(problem) {
 	parts.line.append(parts.title, parts.since);
 	row.parts = parts;
 	row.dataset.problem = problem.id;
-	parts.buttons.append(commandButton(problem.command) || "");
+	/* The list of packages may arrive after the problems. */
+	parts.buttons.append(commandButton(problem.command,
+		problem.kind === "package" ? [problem.object] : []) || "");
 	return row;
 }
 

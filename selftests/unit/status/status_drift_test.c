@@ -79,8 +79,8 @@ static void no_direction_is_guessed(void **state)
 	file_add(model, "/opt/a", "one", 2, 2);
 	for (size_t i = 0; i < sizeof(times) / sizeof(times[0]); i++) {
 		file_add(own, "/opt/a", "other", times[i][0], times[i][1]);
-		assert_string_equal(base_json_text(compare(), "remedy"), "Run cmsync -p web /opt/a "
-				    "on the node that has the right version.");
+		assert_string_equal(base_json_text(compare(), "remedy"), "Run tocsin copy web "
+				    "/opt/a on the node that has the right version.");
 		assert_string_equal(base_json_text(drift, "command"), "");
 	}
 }
@@ -172,7 +172,7 @@ static void copied_path_differs_on_one_node_of_two(void **state)
 	tree_add(own, "synced", "other", 1);
 	assert_null(synced(0));
 	assert_string_equal(base_json_text(synced(1), "remedy"),
-			    "Run cmsync " SITE " on the node that has the right version.");
+			    "Run tocsin copy " SITE " on the node that has the right version.");
 }
 
 static void copied_file_of_a_package_is_reported_once(void **state)

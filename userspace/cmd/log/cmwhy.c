@@ -89,8 +89,8 @@ static int show(json_t *story, const char *package, const struct options *option
 	if (!base_json_is(story, "kind", "none"))
 		return CMD_OK;
 	if (options->incident)
-		return cmd_error("cmwhy --list names the incidents");
-	return package ? cmd_error("cmviewcl names the packages; --since looks further back") :
+		return cmd_error("tocsin why --list names the incidents");
+	return package ? cmd_error("tocsin status names the packages; --since looks further back") :
 	       CMD_FAILED;
 }
 

@@ -156,7 +156,7 @@ static void write_incident(FILE *out, const json_t *incident)
 		write_outage(out, outage);
 	if (base_json_int(incident, "more"))
 		line(out, "    %lld more are left out.", base_json_int(incident, "more"));
-	line(out, "    Details:  cmwhy --incident %s", base_json_text(incident, "id"));
+	line(out, "    Details:  tocsin why --incident %s", base_json_text(incident, "id"));
 }
 
 static void write_story(FILE *out, const json_t *item, const char *indent)
@@ -250,7 +250,7 @@ static json_t *text_of(const json_t *message)
 	write_list(out, message, "resolved", "Resolved", write_plain);
 	if (base_json_int(message, "more"))
 		line(out, "%lld more changes are left out.", base_json_int(message, "more"));
-	line(out, "Sent by node %s of cluster %s at %s. cmviewcl and cmwhy say more.",
+	line(out, "Sent by node %s of cluster %s at %s. tocsin status and tocsin why say more.",
 	     base_json_text(message, "node"), base_json_text(message, "cluster"),
 	     base_json_text(message, "time"));
 	fclose(out);

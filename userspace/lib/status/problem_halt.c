@@ -9,7 +9,7 @@ void problem_find_reset(const struct problem_search *search, const json_t *packa
 		problem_add(search, "reset_pending", base_json_text(package, "name"), NULL, node,
 			    base_json_text(package, "why"),
 			    .command = json_object_get(package, "instances") ?
-				       "cmhaltpkg -n {node} {object}" : NULL);
+				       "tocsin stop {object} {node}" : NULL);
 }
 
 void problem_add_halt_failed(const struct problem_search *search, const json_t *package,
@@ -22,18 +22,18 @@ void problem_add_halt_failed(const struct problem_search *search, const json_t *
 
 	if (repeats && base_json_flag(package, "untried")) {
 		remedy = "Read " PROBLEM_OUTPUT " and correct the package file, or a file that it "
-			 "names. Or take the change back with cmapplyconf --undo, or delete the "
-			 "package. Each ends this state once {node} sees nothing left.";
-		command = "cmwhy {object}";
+			 "names. Or take the change back with tocsin undo, or delete the package. "
+			 "Each ends this state once {node} sees nothing left.";
+		command = "tocsin why {object}";
 	} else if (repeats) {
 		remedy = "Read " PROBLEM_OUTPUT " and fix the cause. The cluster repeats the stop "
 			 "by itself.";
-		command = "cmviewcl -v -p {object}";
+		command = "tocsin status -v {object}";
 	} else if (json_object_get(package, "instances")) {
 		remedy = "Parts of it may still run on {node}. Read " PROBLEM_OUTPUT " and fix the "
 			 "cause. Then halt it again. After that it stays down there until you "
-			 "enable it with cmmodpkg -e -n {node} {object}.";
-		command = "cmhaltpkg -n {node} {object}";
+			 "enable it with tocsin start --enable {object} {node}.";
+		command = "tocsin stop {object} {node}";
 	}
 	problem_add(search, "package_halt_failed", base_json_text(package, "name"), NULL, node,
 		    base_json_text(package, "why"), .remedy = remedy, .command = command,

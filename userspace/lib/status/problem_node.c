@@ -21,8 +21,8 @@ static void find_state(const struct problem_search *search, const json_t *node)
 
 	if (base_json_is(node, "state", "failed") && problem_left_off(search, name))
 		problem_add(search, "node_failed", name, .why = problem_left_off(search, name),
-			    .remedy = "Switch it on; cmwhy tells what happened. If it does not "
-				      "join after its boot, start it.");
+			    .remedy = "Switch it on; tocsin why tells what happened. If it does "
+				      "not join after its boot, start it.");
 	else if (base_json_is(node, "state", "failed") && json_object_get(node, "fencing"))
 		problem_add(search, "node_failed", name,
 			    .why = "its packages wait for the request to switch it off");
@@ -70,7 +70,7 @@ static const char *kept_remedy(const struct problem_search *search, const char *
 			base_str_print(names + strlen(names), sizeof(names) - strlen(names), "%s%s",
 				       *names ? ", " : "", name_of(package));
 	base_str_print(text, TEXT_MAX, "Repair that file system. The node stays for %s, which no "
-		       "other node would take over. After cmhaltpkg of each it leaves, if the "
+		       "other node would take over. After tocsin stop of each it leaves, if the "
 		       "quorum allows; see node-disk.rst.", names);
 	return *names ? text : NULL;
 }
@@ -90,7 +90,7 @@ static void find_disk_fault(const struct problem_search *search, const json_t *n
 			    .text = "{object} has left, because it cannot write to /var/lib/tocsin",
 			    .remedy = "Repair that file system, which may need a reboot. If the "
 				      "node does not join by itself then, start it.",
-			    .command = "cmrunnode {object}");
+			    .command = "tocsin start {object}");
 }
 
 static void find_duplicate(const struct problem_search *search, const json_t *node)
@@ -254,10 +254,10 @@ static const char *interface_remedy(const json_t *link)
 	if (has_fault(link, "absent"))
 		return "It was renamed or removed. Look for it among the interfaces of {object}. "
 		       "Give it the name {part} again, or put its new name into the cluster file "
-		       "with cmapplyconf --edit.";
+		       "with tocsin edit.";
 	if (has_fault(link, "port"))
-		return "Name its bond, team or bridge in the cluster file instead, with "
-		       "cmapplyconf --edit.";
+		return "Name its bond, team or bridge in the cluster file instead, with tocsin "
+		       "edit.";
 	return NULL;
 }
 

@@ -14,7 +14,7 @@
 #include <conf/conf_resource.h>
 
 #define TEXT_MAX	1024
-#define END_MAINTENANCE	"cmmodpkg -m off {object}; cmmodpkg -e {object}"
+#define END_MAINTENANCE	"tocsin maintain --end {object}; tocsin start --enable {object}"
 /* After a change of members the nodes first report what they are able to run. */
 #define SETTLE_NS	(5 * (json_int_t)BASE_NS_PER_S)
 
@@ -217,8 +217,8 @@ static void add_down(const struct problem_search *search, const json_t *package)
 		return;
 	if (anchor)
 		base_str_print(remedy, sizeof(remedy), "It can start only where %s runs. Repair "
-			       "that node, or move %s with cmmovepkg. With a higher priority than "
-			       "that package, {object} would take it along.", anchor, anchor);
+			       "that node, or move %s with tocsin move. With a higher priority "
+			       "than that package, {object} would take it along.", anchor, anchor);
 	problem_add_with_node(search, package, (struct problem_found){
 		"package_down", name_of(package), .why = obstacle_of(package, why),
 		.remedy = anchor ? remedy : NULL }, &error);
@@ -264,7 +264,7 @@ static void find_halted(const struct problem_search *search, const json_t *packa
 	else if (is_cluster_halt(package))
 		problem_add(search, "package_down", name, .why = obstacle_of(package, why),
 			    .remedy = "If cmhaltcl was interrupted, start the cluster again.",
-			    .command = "cmruncl");
+			    .command = "tocsin start --cluster");
 	else
 		add_down(search, package);
 }
@@ -280,12 +280,12 @@ static void find_maintenance(const struct problem_search *search, const json_t *
 		problem_add(search, "package_down", name_of(package), .error = error.text,
 			    .why = base_json_text(package, "why"), .command = END_MAINTENANCE,
 			    .remedy = "Nothing starts it in maintenance mode. End the mode, or "
-				      "keep it down on purpose with cmhaltpkg {object}.");
+				      "keep it down on purpose with tocsin stop {object}.");
 	if (!down && json_object_get(package, "omitted"))
 		problem_add(search, "package_maintenance", name_of(package),
 			    .why = "only a part of it was started",
 			    .remedy = "When the work is done, halt it, end the mode and enable it.",
-			    .command = "cmhaltpkg {object}; " END_MAINTENANCE);
+			    .command = "tocsin stop {object}; " END_MAINTENANCE);
 	else
 		problem_add(search, "package_maintenance", name_of(package),
 			    .remedy = down ? "When the work is done, end the mode and enable it." :
@@ -312,7 +312,7 @@ static void find_instances(const struct problem_search *search, const json_t *pa
 		if (halted && base_json_is(instance, "status", "down"))
 			problem_add(search, "package_halted", name, node, node,
 				    .text = "{object} is halted on {part}",
-				    .command = "cmmodpkg -e -n {part} {object}");
+				    .command = "tocsin start --enable {object} {part}");
 		else if (halted && waits_its_turn(search, package))
 			problem_add(search, "package_changing", name, "waiting", node,
 				    .text = "{object} is waiting on {node}");
@@ -448,7 +448,7 @@ static bool find_unprotected_need(const struct problem_search *search, const jso
 		return false;
 	base_str_print(why, sizeof(why), "it needs %s, which would stay down", name_of(first));
 	base_str_print(remedy, sizeof(remedy), "Let %s fail over first.", name_of(first));
-	base_str_print(command, sizeof(command), "cmviewcl -v -p %s", name_of(first));
+	base_str_print(command, sizeof(command), "tocsin status -v %s", name_of(first));
 	problem_add(search, "no_failover_node", name_of(package), .why = why, .remedy = remedy,
 		    .command = command);
 	return true;
@@ -513,7 +513,7 @@ static void find_state(const struct problem_search *search, const json_t *packag
 
 		problem_add(search, "package_detached", name, NULL, node,
 			    .remedy = removed ? "Its node was removed. Give the package up." : NULL,
-			    .command = removed ? "cmhaltpkg --abandon {object}" : NULL);
+			    .command = removed ? "tocsin stop --abandon {object}" : NULL);
 	} else if (base_json_is(package, "state", "maintenance")) {
 		find_maintenance(search, package);
 	} else if (base_json_is(package, "state", "running")) {

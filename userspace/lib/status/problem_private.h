@@ -87,7 +87,7 @@ bool problem_needs_node(const json_t *package, const char *name);
 /* For a node on which the last start of a package has failed. */
 #define PROBLEM_START_REMEDY	"Read the log on {node} (tocsin logs {object}), and fix the " \
 				"cause. The node is ready again when a start has succeeded there."
-#define PROBLEM_START_COMMAND	"cmmovepkg -n {node} {object}"
+#define PROBLEM_START_COMMAND	"tocsin move {object} {node}"
 
 /* Return: true if the judged node is isolated; all its other problems follow from that. */
 bool problem_find_isolation(const struct problem_search *search);

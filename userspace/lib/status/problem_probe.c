@@ -7,8 +7,8 @@
 #define TEXT_MAX	1024
 #define REMEDY		"If the service only starts slowly, wait. Otherwise read its output " \
 			"(tocsin logs {object}), and compare service_probe with what it offers " \
-			"on {node}. To correct the probe, run \"cmhaltpkg {object}; cmapplyconf " \
-			"--edit {object}; cmmodpkg -e {object}\"."
+			"on {node}. To correct the probe, run \"tocsin stop {object}; tocsin " \
+			"edit {object}; tocsin start {object}\"."
 
 bool problem_add_awaited_probe(const struct problem_search *search, const json_t *package,
 			       const char *error)

@@ -25,10 +25,10 @@ static const char *mount_advice(const json_t *package, char text[TEXT_MAX])
 	    json_object_get(package, "instances") || base_json_flag(package, "error_of_storage") ||
 	    !base_json_find(json_object_get(package, "storage"), "kind", "file_system"))
 		return "";
-	base_str_print(text, TEXT_MAX, "To mount its volumes for that, run \"cmmodpkg -m on "
-		       "{object}; cmmodpkg -e -n %s {object}; cmrunpkg -n %s -m sg/filesystem "
-		       "{object}\", and afterwards \"cmhaltpkg {object}; cmmodpkg -m off {object}; "
-		       "cmmodpkg -e {object}\". ", node, node);
+	base_str_print(text, TEXT_MAX, "To mount its volumes for that, run \"tocsin maintain "
+		       "{object}; tocsin start --enable {object} %s; cmrunpkg -n %s -m "
+		       "sg/filesystem {object}\", and afterwards \"tocsin stop {object}; tocsin "
+		       "maintain --end {object}; tocsin start --enable {object}\". ", node, node);
 	return text;
 }
 
@@ -45,7 +45,7 @@ static const char *repair_of(const json_t *package, const struct problem_error *
 		base_str_print(text, TEXT_MAX, "Follow the advice in that error. %s", then);
 	else
 		base_str_print(text, TEXT_MAX, "%sCorrect that on %s, or in the package file "
-			       "(cmapplyconf --edit {object}). %s%s", look, error->nodes,
+			       "(tocsin edit {object}). %s%s", look, error->nodes,
 			       mount_advice(package, mount), then);
 	return text;
 }
@@ -119,7 +119,7 @@ void problem_add_with_node(const struct problem_search *search, const json_t *pa
 	found.node = spare ? base_json_text(spare, "name") : found.node;
 	if (spares.disabled) {
 		found.remedy = disabled_remedy(package, spare, error, remedy);
-		found.command = "cmmodpkg -e -n {node} {object}";
+		found.command = "tocsin start --enable {object} {node}";
 	} else if (lack && !found.remedy) {
 		base_str_print(remedy, sizeof(remedy), "Repair %s on {node}. The package then "
 			       "starts by itself.", lack);
@@ -127,7 +127,7 @@ void problem_add_with_node(const struct problem_search *search, const json_t *pa
 		found.remedy = remedy;
 	} else if (spare && !found.remedy) {
 		found.remedy = spares.standby ? "End the standby of {node}." : "Bring {node} back.";
-		found.command = "cmrunnode {node}";
+		found.command = "tocsin start {node}";
 	}
 	problem_append(search, &found);
 }

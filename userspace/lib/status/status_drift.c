@@ -211,14 +211,14 @@ static json_t *files_compare(const char *package, const struct side *own, const 
 		base_str_print(why, sizeof(why), "%s differs from the file on %s", unclear->first,
 			       model->node);
 		/* -p alone leaves out units, and a script below /usr. */
-		base_str_print(remedy, sizeof(remedy), "Run cmsync%s%s%s on the node that has "
-			       "the right version.", *package ? " -p " : "", package,
+		base_str_print(remedy, sizeof(remedy), "Run tocsin copy%s%s%s on the node that has "
+			       "the right version.", *package ? " " : "", package,
 			       unclear->words);
 	} else {
 		base_str_print(why, sizeof(why), "%s does not exist on %s", surplus->first,
 			       model->node);
-		base_str_print(remedy, sizeof(remedy), "On %s remove the file, or run cmsync%s if "
-			       "all nodes need it.", own->node, surplus->words);
+		base_str_print(remedy, sizeof(remedy), "On %s remove the file, or run tocsin "
+			       "copy%s if all nodes need it.", own->node, surplus->words);
 	}
 	return drift_pack(why, count, remedy, "");
 }

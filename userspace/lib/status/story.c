@@ -185,8 +185,8 @@ json_t *story_ask(const struct story_question *question)
 		story_say(&c, "answer", "This was a drill: cmdrill has caused it.");
 	}
 	if (base_json_flag(found, "folded"))
-		story_say(&c, "answer", "cmwhy --list counts the %sincidents whose details the "
-			  "record has dropped.",
+		story_say(&c, "answer", "tocsin why --list counts the %sincidents whose details "
+			  "the record has dropped.",
 			  json_object_get(found, "incident") ? "later " : "");
 	story_change(&c, question->history);
 	story_outside(&c, question->package);

@@ -200,7 +200,7 @@ static void say_others(struct story_case *c)
 			continue;
 		utf8_object_set_new(told, name, json_true());
 		snprintf(names + used, sizeof(names) - used, "%s%s", used ? ", " : "",
-			 count < OTHERS_MAX ? name : "and more (cmwhy --list)");
+			 count < OTHERS_MAX ? name : "and more (tocsin why --list)");
 	}
 	if (*names)
 		story_say(c, "answer", "The same incident affected %s.", names);

@@ -345,7 +345,7 @@ static bool say_deliberate(struct story_case *c)
 	}
 	if (other)
 		story_say(c, "answer", "The reset was deliberate: %s was reset for package %s; see "
-			  "cmwhy %s.", c->lost, story_field(other, "package"),
+			  "tocsin why %s.", c->lost, story_field(other, "package"),
 			  story_field(other, "package"));
 	return other;
 }

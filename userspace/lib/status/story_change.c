@@ -77,14 +77,14 @@ static void undo_advise(struct story_case *c, const json_t *origin)
 	json_int_t generation = base_json_int(origin, "generation");
 	char command[64];
 
-	base_str_print(command, sizeof(command), "cmgetconf --history %lld", generation);
+	base_str_print(command, sizeof(command), "tocsin undo --list %lld", generation);
 	if (generation == base_json_int(json_object_get(c->status, "cluster"), "generation") &&
 	    !base_json_flag(origin, "undo"))
-		story_todo(c, "cmapplyconf --restart --undo", "If the change is the cause: takes "
+		story_todo(c, "tocsin undo", "If the change is the cause: takes "
 			   "generation %lld back, and starts %s again.", generation, c->package);
 	else
 		story_todo(c, command, "Shows the change. If it is the cause, take it back with "
-			   "cmapplyconf --restart --edit %s.", c->package);
+			   "tocsin edit %s.", c->package);
 }
 
 void story_change(struct story_case *c, const json_t *history)

@@ -129,7 +129,8 @@ static void say_no_member(struct story_case *c)
 		story_todo(c, NULL, "Check the power, console and network of the nodes that do not "
 			   "answer.");
 	} else if (!cluster) {
-		story_todo(c, "cmruncl", "If the cluster is halted and should run, start it.");
+		story_todo(c, "tocsin start --cluster",
+			   "If the cluster is halted and should run, start it.");
 	}
 }
 
@@ -160,7 +161,7 @@ static void lost_node(struct story_case *c, const char *lost,
 
 	if (purged)
 		story_todo(c, "ip -s link", "On %s: find out why its heartbeat networks failed.%s",
-			   lost, away ? " cmviewcl there says why it has not joined." : "");
+			   lost, away ? " tocsin status there says why it has not joined." : "");
 	else if (away)
 		story_todo(c, NULL, "Check the console of %s%s. When it has booted, or its network "
 			   "is back, it rejoins automatically.", lost,
@@ -168,7 +169,7 @@ static void lost_node(struct story_case *c, const char *lost,
 	if (back && c->lost && is_up(story_live(c)) && story_holds(c) &&
 	    strcmp(story_to(c), lost) && question->may_move &&
 	    !cannot_be_fenced(c, lost, question) && question->may_move(c->package, lost)) {
-		snprintf(command, sizeof(command), "cmmovepkg -n %s %s", lost, c->package);
+		snprintf(command, sizeof(command), "tocsin move %s %s", c->package, lost);
 		story_todo(c, command, "Optional: moves %s back to %s. Clients wait meanwhile.",
 			   c->package, lost);
 	}
@@ -317,8 +318,8 @@ void story_now(struct story_case *c, const struct story_question *question)
 	else if (c->status)
 		say_no_member(c);
 	if (is_isolated(c) && problem_server_declines(c->status))
-		story_todo(c, "cmviewcl -v", "Repair the quorum server, which answers but cannot "
-			   "break the tie.");
+		story_todo(c, "tocsin status -v", "Repair the quorum server, which answers but "
+			   "cannot break the tie.");
 	if (is_isolated(c) && !purging)
 		story_todo(c, "ip -br link", "Repair the heartbeat networks before "
 			   "ISOLATION_TIMEOUT ends; see no-answer.rst. If the other nodes are "
@@ -337,5 +338,5 @@ void story_now(struct story_case *c, const struct story_question *question)
 		story_problems(c, package, question);
 	if (c->first)
 		say_since(c);
-	story_advise(c, "cmviewcl -v", "Check whether anything else needs attention.");
+	story_advise(c, "tocsin status -v", "Check whether anything else needs attention.");
 }

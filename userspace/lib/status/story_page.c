@@ -223,7 +223,7 @@ static void brief_write(FILE *out, const json_t *story)
 	body(out, story);
 	fputc('\n', out);
 	missing(out, story);
-	fprintf(out, "With -v, cmwhy shows all details, further steps and the time line.\n");
+	fprintf(out, "With -v, tocsin why shows all details, further steps and the time line.\n");
 }
 
 static bool fits(const json_t *story)

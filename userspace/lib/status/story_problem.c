@@ -11,6 +11,9 @@
 
 #define TEXT_MAX	400
 #define URGENT_MAX	2
+/* The field command of a problem is a command line. These begin one that only shows something. */
+#define VERB_STATUS	"tocsin status"
+#define VERB_WHY	"tocsin why"
 
 /* @present: the question is not about one incident of the past; @stepped: the next step is set */
 struct telling {
@@ -39,7 +42,7 @@ static bool has_next_step(const struct story_case *c, const json_t *problem)
 		return false;
 	return json_object_get(problem, "error") ||
 	       (problem_has(problem, PROBLEM_OUTAGE) &&
-		!begins_with(base_json_text(problem, "command"), "cmviewcl"));
+		!begins_with(base_json_text(problem, "command"), VERB_STATUS));
 }
 
 static void advise(struct telling *t, const json_t *problem, bool urgent)
@@ -48,7 +51,7 @@ static void advise(struct telling *t, const json_t *problem, bool urgent)
 	json_t *todo = json_object_get(t->c->story, "todo");
 	size_t count = json_array_size(todo);
 
-	story_advise(t->c, begins_with(command, "cmwhy") ? "" : command,
+	story_advise(t->c, begins_with(command, VERB_WHY) ? "" : command,
 		     base_json_text(problem, "remedy"));
 	if (t->stepped || count == json_array_size(todo) ||
 	    !(urgent || has_next_step(t->c, problem)))
@@ -108,7 +111,8 @@ static void say_switches(struct story_case *c, const json_t *package)
 		base_str_print(text, sizeof(text), "Switching is disabled for %s", c->package);
 		story_say_on(c, "now", text, name, ": it cannot start there %s%s.",
 			     until ? "until " : "now", until ?: "");
-		base_str_print(command, sizeof(command), "cmmodpkg -e -n %s %s", name, c->package);
+		base_str_print(command, sizeof(command), "tocsin start --enable %s %s", c->package,
+			       name);
 		base_str_print(text, sizeof(text), "If %s is fit for it: lets it run there again.",
 			       name);
 		story_advise(c, command, text);

@@ -72,8 +72,8 @@ static void tell_purge(struct story_case *c, const json_t *incident, s64 begin_u
 	if (c->package)
 		story_say(c, "answer", "Package %s had been on %s.", c->package, node);
 	say_last_words(c, node, begin_us - NEAR_US, INT64_MAX);
-	story_todo(c, "ip -s link", "On %s: find out why its heartbeat networks failed. cmviewcl "
-		   "there says why it has not joined.", node);
+	story_todo(c, "ip -s link", "On %s: find out why its heartbeat networks failed. tocsin "
+		   "status there says why it has not joined.", node);
 }
 
 static void tell_blackout(struct story_case *c, s64 begin_us, s64 end_us)
