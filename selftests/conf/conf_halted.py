@@ -74,8 +74,8 @@ class Halts:
         with Units(self) as units:
             units.form()
             units.run(n1, "cmhaltcl", "-f")
-            assert "run cmruncl -f -n n1 -n n2 -n n3" in units.run(n1, "cmruncl", "-f", "-n", "n1",
-                                                                   code=1)
+            advice = "run tocsin start --cluster -f -n n1 -n n2 -n n3"
+            assert advice in units.run(n1, "cmruncl", "-f", "-n", "n1", code=1)
             units.off(n1)
             advice = units.run(n2, "cmruncl", code=1).split(": ")[-1].split()
             assert advice == ["cmruncl", "-f", "-n", "n2", "-n", "n3"], advice

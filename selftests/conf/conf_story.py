@@ -121,7 +121,7 @@ class Stories:
             assert [m["node"] for m in story["missing"]] == ["n1"], out
             code, out = self.n2.command("cmwhy", "nothing")
             assert code == 1 and "Nothing is recorded of package nothing." in out, out
-            assert "cmviewcl names the packages" in out, out
+            assert "tocsin status names the packages" in out, out
             code, out = self.n2.command("cmreadlog", "--until", "3d", "--since", "4d")
             assert code == 0 and "nothing was written in that time" in out, out
             code, out = self.n2.command("cmwhy", "--since", "yesterday")

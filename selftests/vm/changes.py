@@ -80,7 +80,7 @@ class Changes(Changing):
         check(after == before and all(lost for lost, _ in after), f"{before}, then {after}")
 
     def delete(self):
-        self.do(f"cmdeleteconf -f -p {SPARE}", 1, f"run cmhaltpkg {SPARE}")
+        self.do(f"cmdeleteconf -f -p {SPARE}", 1, f"run tocsin stop {SPARE}")
         self.do(f"cmhaltpkg {SPARE}")
         self.do(f"echo y | cmdeleteconf -p {SPARE}", 0, f"removed package {SPARE}")
         for node in self.nodes:

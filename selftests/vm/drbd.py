@@ -219,7 +219,7 @@ class Drbd(database.Database):
         check(self._other(former).get("/srv/files/note") == b"moved\n", "the file is lost")
         done = self.first.run("cmapplyconf -f -P -", timeout=PATIENCE_S, check=False,
                               stdin=FILES.partition("drbd_resource")[0].encode())
-        check(done.code and "run cmhaltpkg files first" in done.err, f"{done.out}{done.err}")
+        check(done.code and "run tocsin stop files first" in done.err, f"{done.out}{done.err}")
 
     def disk_fails_alone(self):
         """The node without a disk then meets a stale peer that calls itself UpToDate."""

@@ -108,7 +108,8 @@ static void after_a_power_failure_the_missing_node_is_named(void **state)
 	wait_words(2, "node n3");
 	wait = wait_words(1, "node n3");
 	assert_string_equal(wait.what, "node n3");
-	assert_string_equal(wait.remedy, "to start without the missing nodes: cmruncl -n n1 -n n2");
+	assert_string_equal(wait.remedy, "to start without the missing nodes: tocsin start "
+			    "--cluster -n n1 -n n2");
 	assert_true(wait.until_ns > base_clock_ns());
 	ask(1, &without);
 	wait_done(1, 0);
@@ -129,7 +130,7 @@ static void who_went_down_often_joins_when_told_to(void **state)
 	assert_int_equal(base_file_write(node[3].resets, text, strlen(text), 0600), 0);
 	node_start(3);
 	wait = wait_words(3, "went down 3 times");
-	assert_non_null(strstr(wait.remedy, "cmrunnode n3"));
+	assert_non_null(strstr(wait.remedy, "tocsin start n3"));
 	assert_true(wait.until_ns > base_clock_ns());
 	ask(3, &join);
 	wait_done(3, 0);

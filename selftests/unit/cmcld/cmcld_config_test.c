@@ -111,7 +111,7 @@ static void missing_configuration_says_what_to_do(void **state)
 	struct cmcld_config config;
 
 	assert_int_equal(cmcld_config_load(&places, &config, error), -ENOENT);
-	assert_non_null(strstr(error, "cmapplyconf"));
+	assert_non_null(strstr(error, "tocsin apply"));
 	assert_null(config.conf);
 }
 

@@ -209,7 +209,7 @@ static void enabling_says_when_no_node_may_run_it(void **state)
 	expect("\"result\"");
 	expect("\"note\"");
 	expect("web stays down: switching is disabled on n1");
-	expect("cmmodpkg -e -n n1 web");
+	expect("tocsin start --enable web n1");
 
 	publish_package(PKG_HALTED, 0, base_clock_ns(), false);
 	client_asks("modpkg", "{\"package\":\"web\",\"enable\":true}");

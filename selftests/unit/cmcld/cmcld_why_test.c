@@ -70,14 +70,14 @@ static void resets_of_nodes(void **state)
 	s.reset = PKG_RESET_LAST;
 	s.resets = 2;
 	says(0, &s, "start timed out; n2 was reset for it; disabled after 2 resets within "
-	     "1 h: fix the cause, then run cmmodpkg -e web");
+	     "1 h: fix the cause, then run tocsin start web");
 	s.resets = 0;
 	says(0, &s, "start timed out; n2 was reset for it; disabled by its "
-	     "fail_fast_limit: fix the cause, then run cmmodpkg -e web");
+	     "fail_fast_limit: fix the cause, then run tocsin start web");
 	s.resets = 1;
 	conf->package[0].fail_fast_period_ns = 5400 * CORE_NS_PER_S;
 	says(0, &s, "start timed out; n2 was reset for it; disabled after 1 reset within "
-	     "90 min: fix the cause, then run cmmodpkg -e web");
+	     "90 min: fix the cause, then run tocsin start web");
 	s.auto_run = true;
 	says(0, &s, "start timed out; n2 was reset for it");
 	s.reset = PKG_RESET_DENIED;
@@ -113,7 +113,7 @@ static void halts_that_fail_or_hang(void **state)
 	s = (struct pkg_status){ .state = PKG_HALTING, .why = PKG_WHY_SERVICE, .node = 1,
 				 .stall = PKG_STALL_DISABLED };
 	says(1, &s, "service failed; its halt waits for storage that does not answer; n1 is not "
-	     "reset because AUTO_RUN is disabled: run cmmodpkg -e db");
+	     "reset because AUTO_RUN is disabled: run tocsin start --enable db");
 	s = (struct pkg_status){ .state = PKG_RUNNING, .why = PKG_WHY_SERVICE, .node = 2,
 				 .stall = PKG_STALL_RESET, .fact.node = 1 };
 	says(1, &s, "service failed; its halt hung on storage that did not answer, so n1 was "
@@ -165,15 +165,15 @@ static void results_name_node_package_and_log(void **state)
 {
 	struct pkg_action a = { .type = PKG_RESULT, .result = PKG_E_SWITCHING, .node = 1 };
 
-	answers(&a, "web: switching is disabled for the package on that node: run cmmodpkg -e "
-		"-n n1 web");
+	answers(&a, "web: switching is disabled for the package on that node: run tocsin "
+		"start --enable web n1");
 	a.result = PKG_E_NODE_DOWN;
-	answers(&a, "web: the node is not up in the cluster: run cmrunnode n1");
+	answers(&a, "web: the node is not up in the cluster: run tocsin start n1");
 	a.result = PKG_E_NODE_UNABLE;
 	a.other = PKG_LACK_DISKS;
 	answers(&a, "web cannot start now: n1 cannot read the package's disks");
 	a.other = PKG_LACK_UNTOLD;
-	answers(&a, "web: n1 cannot take the package now: see cmviewcl -v");
+	answers(&a, "web: n1 cannot take the package now: see tocsin status -v");
 	a.result = PKG_E_RUN_FAILED;
 	a.why = PKG_WHY_RUN_NO_RESTART;
 	answers(&a, "web: the package did not start: start failed: read "
@@ -183,13 +183,14 @@ static void results_name_node_package_and_log(void **state)
 	a.why = PKG_WHY_HALT_SCRIPT;
 	a.fact.step_name = pkg_name_digest("/opt/s1");
 	answers(&a, "db: the package could not be halted and may have left parts behind: halt "
-		"script failed: read /var/log/db on n1, then cmhaltpkg db to try again; see "
+		"script failed: read /var/log/db on n1, then tocsin stop db to try again; see "
 		"halt-aborted.rst");
 	a = (struct pkg_action){ .result = PKG_E_RUNNING, .node = 2 };
 	answers(&a, "web: the package is running already, node n2");
 	a = (struct pkg_action){ .result = PKG_E_HALTING, .package = UINT16_MAX };
-	answers(&a, "the cluster is being halted; if cmhaltcl has ended, run cmruncl on a member "
-		"to let packages start, or cmhaltcl -f to finish");
+	answers(&a, "the cluster is being halted; if cmhaltcl has ended, run tocsin start "
+		"--cluster on a member to let packages start, or tocsin stop --cluster -f to "
+		"finish");
 }
 
 static int setup(void **state)

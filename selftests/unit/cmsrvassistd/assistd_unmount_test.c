@@ -57,7 +57,7 @@ static void other_package_below(void **state)
 	start(&other, PKG_OK);
 	halt(&m, PKG_NO_RESTART);
 	assert_true(mounted("data/inner"));
-	assert_true(file_has("web.log", "run cmhaltpkg other first"));
+	assert_true(file_has("web.log", "run tocsin stop other first"));
 	halt(&other, PKG_OK);
 	halts_and_frees_the_disk();
 }

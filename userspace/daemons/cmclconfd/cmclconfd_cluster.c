@@ -51,7 +51,7 @@ static void run_node_call(struct ipc_job *job)
 	const struct conf_node *found = conf ? conf_node_by_name(conf, node) : NULL;
 
 	if (!found) {
-		ipc_job_fail(job, ENOENT, "node %s is not configured; cmviewcl names the "
+		ipc_job_fail(job, ENOENT, "node %s is not configured; tocsin status names the "
 			     "nodes", node);
 		return;
 	}
@@ -117,9 +117,9 @@ static void op_node_call(struct ipc_request *request, json_t *args, void *arg)
 	size = clconfd_store_current(daemon, &data, &head, &reason);
 	if (size < 0) {
 		ipc_reply_error(request, (int)-size, "%s: %s", clconfd_etc(daemon, "cmclconfig"),
-				size == -ENOENT ? "no cluster is configured on this node; "
-				"see cmapplyconf. If it was reinstalled, run cmrunnode with its "
-				"name on another node" : reason);
+				size == -ENOENT ? "no cluster is configured on this node; see "
+				"tocsin help deploy. If it was reinstalled, run tocsin start with "
+				"its name on another node" : reason);
 		return;
 	}
 	job.data = (u8 *)data;

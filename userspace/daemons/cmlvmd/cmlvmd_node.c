@@ -23,8 +23,8 @@ static int take(const struct lvmd *daemon, const struct conf *conf, struct lvmd_
 	const struct conf_node *self = find(conf, daemon->options.node);
 
 	if (!self) {
-		base_str_print(text, LVMD_TEXT_MAX, "%s is not a node of cluster %s; see cmviewcl",
-			       daemon->options.node, conf->cluster.name);
+		base_str_print(text, LVMD_TEXT_MAX, "%s is not a node of cluster %s; see tocsin "
+			       "status", daemon->options.node, conf->cluster.name);
 		return -ENOENT;
 	}
 	*node = (struct lvmd_node){
@@ -121,8 +121,8 @@ int lvmd_node_read(const struct lvmd *daemon, struct lvmd_node *node,
 
 	base_str_print(path, sizeof(path), "%s/cmclconfig", daemon->options.etc);
 	if (stat(path, &now)) {
-		base_str_print(text, LVMD_TEXT_MAX, "this node is not in a cluster: %s: %s; "
-			       "cmapplyconf creates one", path, strerror(errno));
+		base_str_print(text, LVMD_TEXT_MAX, "this node is not in a cluster: %s: %s; tocsin "
+			       "deploy creates one", path, strerror(errno));
 		return -ENOENT;
 	}
 	pthread_mutex_lock(&lock);

@@ -11,7 +11,7 @@ static int read_file(const char *path, struct conf **conf, char text[TAPED_TEXT_
 	int err = installed_conf_load(path, conf, &reason);
 
 	if (err == -ENOENT)
-		base_str_print(text, TAPED_TEXT_MAX, "this node is not in a cluster; cmapplyconf "
+		base_str_print(text, TAPED_TEXT_MAX, "this node is not in a cluster; tocsin deploy "
 			       "creates one");
 	else if (err)
 		base_str_print(text, TAPED_TEXT_MAX, "%s: %s; copy the file from another node",
@@ -32,8 +32,8 @@ int taped_conf_read(const struct taped *daemon, struct conf **out, u64 *key,
 	err = read_file(path, &conf, text);
 	self = err ? NULL : conf_node_by_name(conf, daemon->options.node);
 	if (!err && !self) {
-		base_str_print(text, TAPED_TEXT_MAX, "%s is not a node of cluster %s; see cmviewcl",
-			       daemon->options.node, conf->cluster.name);
+		base_str_print(text, TAPED_TEXT_MAX, "%s is not a node of cluster %s; see tocsin "
+			       "status", daemon->options.node, conf->cluster.name);
 		err = -ENOENT;
 	}
 	if (err) {

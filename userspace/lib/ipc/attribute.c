@@ -62,8 +62,8 @@ json_t *attribute_read(const char *socket, const char *scope, const json_t *seen
 	awaited = json_string_value(json_object_get(table, "awaited"));
 	if (awaited)
 		base_str_print(why, ATTRIBUTE_WHY_MAX, "node %s may have newer attributes than the "
-			       "members; start it with cmrunnode %s, or run cmattr --go-on, which "
-			       "may lose the newest data", awaited, awaited);
+			       "members; start it with tocsin start %s, or run cmattr --go-on, "
+			       "which may lose the newest data", awaited, awaited);
 	else
 		base_str_print(why, ATTRIBUTE_WHY_MAX, "there are no attributes: this node is no "
 			       "member, the cluster has just formed, or no package uses them");

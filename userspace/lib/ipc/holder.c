@@ -60,9 +60,9 @@ static int fail(const struct holder *holder, int err, const json_t *reply)
 			   err == -ETIMEDOUT ? "cmcld does not answer" : strerror(-err);
 
 	if (err == -ENOENT || err == -ECONNREFUSED)
-		return ipc_job_fail(holder->job, -ENOTCONN, "cmcld does not run on this node: "
-				    "only a member of the cluster can have %s; cmrunnode",
-				    holder->name);
+		return ipc_job_fail(holder->job, -ENOTCONN, "cmcld does not run on this node: only "
+				    "a member of the cluster can have %s; start the node with "
+				    "tocsin start", holder->name);
 	if (strstr(text, holder->name))
 		return ipc_job_fail(holder->job, err, "%s", text);
 	return ipc_job_fail(holder->job, err, "%s: %s", holder->name, text);

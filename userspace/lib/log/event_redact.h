@@ -13,7 +13,7 @@
 /* Each stand-in begins so. */
 #define EVENT_HIDDEN		"(hidden; "
 /* For a quotation that the status has. */
-#define EVENT_HIDDEN_IN_STATUS	EVENT_HIDDEN "root sees it with cmviewcl -v)"
+#define EVENT_HIDDEN_IN_STATUS	EVENT_HIDDEN "root sees it with tocsin status -v)"
 
 /* The key with the quotation, or NULL. @phase: that key of the event, or NULL */
 const char *event_quote_key(const char *what, const char *phase);

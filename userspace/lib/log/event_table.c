@@ -23,7 +23,8 @@ static const struct event_kind event_kinds[] = {
 	  "No heartbeat arrived on any path for a part of MEMBER_TIMEOUT (see timing.rst). That "
 	  "node has lost power, hangs, is cut off from the network, or gets no CPU time. The other "
 	  "members agree on a membership without it, unless it returns in time.",
-	  "Check that node's console and its switch ports. cmwhy shows what happened next.", NULL },
+	  "Check that node's console and its switch ports. tocsin why shows what happened next.",
+	  NULL },
 	{ "peer-gasp", "a7984711f83c40a5bd82978ebdc0c881", LOG_INFO,
 	  "peer, incarnation",
 	  "Node @TOCSIN_PEER@ reported that it is going down",
@@ -81,8 +82,8 @@ static const struct event_kind event_kinds[] = {
 	  "@TOCSIN_NODE@ cannot form a cluster: @TOCSIN_VOTES@ of @TOCSIN_MEMBERS@ members "
 	  "agree",
 	  "This node has no quorum. Its kernel isolates or resets it when its lease expires.",
-	  "Check the network between the nodes: cables and switches. Run cmviewcl -v on a node of "
-	  "the other side.", NULL },
+	  "Check the network between the nodes: cables and switches. Run tocsin status -v on a "
+	  "node of the other side.", NULL },
 	{ "evicted", "97977c0fddc649ccb06a19697425ade0", LOG_CRIT,
 	  "peer, epoch",
 	  "@TOCSIN_NODE@ was evicted: node @TOCSIN_PEER@ reports a membership without it",
@@ -115,7 +116,7 @@ static const struct event_kind event_kinds[] = {
 	  "@TOCSIN_NODE@ has ended its packages, and joins again without a reset",
 	  "No process, address or connection of the packages is left. The gates open, and cmcld "
 	  "restarts.",
-	  "cmwhy shows where the packages run now.", NULL },
+	  "tocsin why shows where the packages run now.", NULL },
 	{ "isolation-over", "bc5e23acb57b40f0a15ef58c6c86d05e", LOG_INFO,
 	  "outage_ns",
 	  "@TOCSIN_NODE@ has a quorum again after @TOCSIN_OUTAGE_NS@ ns",
@@ -174,7 +175,7 @@ static const struct event_kind event_kinds[] = {
 	  "it would leave. The key back is 1 if the node is a member again: the event is then "
 	  "about its earlier incarnation. The key tie is 1 if the two members relied on power to "
 	  "break a tie: that node may then have run its packages until it was switched off.",
-	  "Run cmwhy to see what happened to the node. It rejoins by itself.", NULL },
+	  "Run tocsin why to see what happened to the node. It rejoins by itself.", NULL },
 	{ "fence-begin", "eb14c70690dd439c86d75bad8dc04f64", LOG_WARNING,
 	  "peer, incarnation, tie",
 	  "@TOCSIN_NODE@ begins to switch node @TOCSIN_PEER@ off",
@@ -184,13 +185,13 @@ static const struct event_kind event_kinds[] = {
 	  "peer, agent, took_ns, was_off",
 	  "@TOCSIN_AGENT@ confirms that node @TOCSIN_PEER@ is off",
 	  "That node can write nothing any more. If the key was_off is 1, the agent found it off.",
-	  "Run cmwhy to see what happened to the node.", NULL },
+	  "Run tocsin why to see what happened to the node.", NULL },
 	{ "fence-failed", "0fa7c085c06340c38254fc285dcedcac", LOG_ERR,
 	  "peer, took_ns, waits, devices, why",
 	  "Node @TOCSIN_PEER@ could not be switched off",
 	  "All its fence devices have failed, or it has none. If the key waits is 1, its packages "
 	  "are not taken over until it is off. Otherwise the takeover relies on its lease.",
-	  "Repair the device. cmviewcl -v says how to go on without it.", NULL },
+	  "Repair the device. tocsin status -v says how to go on without it.", NULL },
 	{ "fence-vouched", "312144e4189a47bcb8f24cbc92a642fe", LOG_WARNING,
 	  "peer",
 	  "The administrator states that node @TOCSIN_PEER@ is off",
@@ -241,7 +242,7 @@ static const struct event_kind event_kinds[] = {
 	  "late_ns",
 	  "cmcld on @TOCSIN_NODE@ could not run for @TOCSIN_LATE_NS@ ns",
 	  "A real-time process or an overloaded host kept cmcld from the CPU.",
-	  "cmcheckconf -v prints a MEMBER_TIMEOUT that fits. See starvation.rst.", NULL },
+	  "tocsin check -v prints a MEMBER_TIMEOUT that fits. See starvation.rst.", NULL },
 	{ "kernel-waited", "df2786e0f17f407d923cf87a20b53c6d", LOG_INFO,
 	  "wait_ns",
 	  "The kernel kept cmcld on @TOCSIN_NODE@ waiting for @TOCSIN_WAIT_NS@ ns",

@@ -31,13 +31,13 @@ const struct event_kind event_package_kinds[] = {
 	  "that was reset on purpose, and the key stalled is 1 if a halt hung there. The key limit "
 	  "is 1 if fail_fast_limit has disabled the package. If the text goes on to announce a "
 	  "retry, the key cause_bytes is its length until there.",
-	  "If the key auto_run is 0, fix the cause that the text names, then run cmmodpkg -e "
+	  "If the key auto_run is 0, fix the cause that the text names, then run tocsin start "
 	  "@TOCSIN_PACKAGE@. In state halt_aborted, first halt the package again or clean up by "
 	  "hand (see packages.rst, After a failed halt).", NULL },
 	{ "package-recovery", "1ccaa5f4d45544dd97b0774a74a4fb0e", LOG_WARNING,
 	  "package, run, owner, step, text", "Package @TOCSIN_PACKAGE@: @TOCSIN_TEXT@",
 	  "A step of recovery_policy automatic: repeat, evacuate, reset, wait or retry.",
-	  "Run cmwhy @TOCSIN_PACKAGE@, and fix what has failed (see recovery.rst).", NULL },
+	  "Run tocsin why @TOCSIN_PACKAGE@, and fix what has failed (see recovery.rst).", NULL },
 	{ "package-output", "5aa14b180c4a47fea8f242d1e880de95", LOG_INFO,
 	  "package, run, peer, phase, text",
 	  "Package @TOCSIN_PACKAGE@ on @TOCSIN_PEER@: @TOCSIN_TEXT@",
@@ -73,7 +73,8 @@ const struct event_kind event_package_kinds[] = {
 	  "Package @TOCSIN_PACKAGE@ is now in mode @TOCSIN_MODE@",
 	  "In the modes maintenance and detached the cluster does not watch, start or move the "
 	  "package. The normal mode is called watched.",
-	  "cmmodpkg -m off ends maintenance. cmrunnode attaches a node's packages.", NULL },
+	  "tocsin maintain --end ends maintenance. tocsin start NODE attaches a node's packages.",
+	  NULL },
 	{ "resource-status", "c41f08b9e5724d6b8d17a0f3962e4b75", LOG_NOTICE,
 	  "package, resource, status, value",
 	  "Generic resource @TOCSIN_RESOURCE@ is @TOCSIN_STATUS@",
@@ -116,15 +117,16 @@ const struct event_kind event_package_kinds[] = {
 	  "package, and may have named the node). For a primary package the policy is called "
 	  "score, and the key passed lists every replica with its score, or with down, disabled, "
 	  "standby, stopped or none.",
-	  "For a disabled node, cmmodpkg -e -n NODE @TOCSIN_PACKAGE@ lets the package run there "
-	  "again.", NULL },
+	  "For a disabled node, tocsin start --enable @TOCSIN_PACKAGE@ NODE lets the package run "
+	  "there again.", NULL },
 	{ "interface-down", "1f8c39a04fc341a687a13e6fbd0ed1a2", LOG_INFO,
 	  "interface, fault, why",
 	  "Interface @TOCSIN_INTERFACE@ of @TOCSIN_NODE@ is down",
 	  "Its addresses move to a standby interface, if there is one. The key fault is as in the "
 	  "status of an interface.",
-	  "The key why has the cause, and cmviewcl -v the remedy. Without a link, check its cable "
-	  "and switch port. If there is no such interface, it was renamed or removed.", NULL },
+	  "The key why has the cause, and tocsin status -v the remedy. Without a link, check its "
+	  "cable and switch port. If there is no such interface, it was renamed or removed.",
+	  NULL },
 	{ "interface-up", "ba516d074f9a4e099b9affcad17ba52c", LOG_INFO,
 	  "interface",
 	  "Interface @TOCSIN_INTERFACE@ of @TOCSIN_NODE@ has recovered",
@@ -138,7 +140,7 @@ const struct event_kind event_package_kinds[] = {
 	  "subnet, interface, why",
 	  "Subnet @TOCSIN_SUBNET@ is down on @TOCSIN_NODE@",
 	  "Packages that monitor the subnet move, but only to a node on which the subnet is up.",
-	  "Run cmviewcl -v. If all nodes have lost the subnet, check the switch.", NULL },
+	  "Run tocsin status -v. If all nodes have lost the subnet, check the switch.", NULL },
 	{ "subnet-up", "a06974483d874d12b4eddffcff229323", LOG_INFO,
 	  "subnet",
 	  "Subnet @TOCSIN_SUBNET@ is up on @TOCSIN_NODE@",
@@ -170,7 +172,7 @@ const struct event_kind event_package_kinds[] = {
 	  "The key outcome is 0 on success; the event package-started lists the other values. "
 	  "After a failure, parts of the package may remain on that node, and the package is not "
 	  "started elsewhere.",
-	  "Read the package's log there, fix the cause, then run cmhaltpkg @TOCSIN_PACKAGE@.",
+	  "Read the package's log there, fix the cause, then run tocsin stop @TOCSIN_PACKAGE@.",
 	  NULL },
 	{ "service-exit", "f8e75a05ab8d43a1a975f6916770c7b7", LOG_INFO,
 	  "package, run, service, exit, signal",
@@ -279,7 +281,7 @@ const struct event_kind event_package_kinds[] = {
 	  "package, run, primary, why",
 	  "The replica of package @TOCSIN_PACKAGE@ is degraded: @TOCSIN_WHY@",
 	  "Its agent reports a new problem. The replica is not restarted for it.",
-	  "cmviewcl lists the problem while it lasts.", NULL },
+	  "tocsin status lists the problem while it lasts.", NULL },
 	{ "replica-cleared", "0addd5ef664442508e4a5cca2ed5b0df", LOG_INFO,
 	  "package, run, primary, why",
 	  "The replica of package @TOCSIN_PACKAGE@ is no longer reported as degraded",

@@ -93,7 +93,7 @@ static void run_send(struct ipc_job *job)
 	if (node)
 		clconfd_call_init(&call, conf, node);
 	if (!node) {
-		ipc_job_fail(job, ENOENT, "it is not configured; cmviewcl names the nodes");
+		ipc_job_fail(job, ENOENT, "it is not configured; tocsin status names the nodes");
 		return;
 	}
 	address_prefer(&call, base_json_text(job->args, "address"));

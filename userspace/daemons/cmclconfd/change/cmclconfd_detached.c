@@ -35,13 +35,13 @@ bool clconfd_detached_none(const struct clconfd *daemon, struct ipc_request *req
 	free(saved);
 	/* The file of a node that is no member may be out of date; joining renews it. */
 	if (clconfd_cmcld_runs(daemon))
-		ipc_reply_error(request, EBUSY, "packages are detached; cmviewcl -p %s names the "
-				"node to attach with cmrunnode. If that node is powered off for "
-				"good, run cmhaltpkg --abandon %s", name, name);
+		ipc_reply_error(request, EBUSY, "packages are detached; tocsin status %s names the "
+				"node to attach with tocsin start. If that node is powered off for "
+				"good, run tocsin stop --abandon %s", name, name);
 	else
 		ipc_reply_error(request, EBUSY, "packages are detached, as far as %s knows; attach "
-				"them first: run cmrunnode %s, or cmruncl if the cluster is halted",
-				daemon->options.node, daemon->options.node);
+				"them first: run tocsin start %s, or tocsin start --cluster if the "
+				"cluster is halted", daemon->options.node, daemon->options.node);
 	return false;
 }
 

@@ -120,8 +120,8 @@ static void run_get(struct ipc_job *job)
 	if (origin)
 		job->result = utf8_pack("{s:o,s:o}", "origin", origin, "data", bytes);
 	else
-		ipc_job_fail(job, ENOENT, "generation %lld is not in the history; cmgetconf "
-			     "--history lists those that are", generation);
+		ipc_job_fail(job, ENOENT, "generation %lld is not in the history; tocsin undo "
+			     "--list lists those that are", generation);
 }
 
 /* 0: nothing; 1: the configuration; 2: also who made it. */
@@ -279,8 +279,8 @@ static void changes_log(unsigned long long generation, const json_t *told)
 			 base_json_flag(origin, "step") ? "a step towards: " : "",
 			 json_string_value(line) ?: "");
 	if (base_json_int(origin, "more"))
-		base_log(BASE_LOG_NOTICE, "configuration generation %llu has more changes; "
-			 "cmgetconf --history %llu shows all", generation, generation);
+		base_log(BASE_LOG_NOTICE, "configuration generation %llu has more changes; tocsin "
+			 "undo --list %llu shows all", generation, generation);
 }
 
 int clconfd_history_install(struct clconfd *daemon, const void *data, size_t size,

@@ -139,13 +139,13 @@ static bool may_run_now(struct clconfd_party *party, bool staged)
 		if (!party->runs[i] && (!party->away || party->optional >> i & 1))
 			continue;
 		if (offline && !clconfd_running_member(party->job, call) && !call->error)
-			ipc_job_fail(party->job, EBUSY, "nothing was changed: this change "
-				     "needs the cluster down, and cmcld waits for a cluster on "
-				     "node %s; run cmhaltnode %s first", call->node, call->node);
+			ipc_job_fail(party->job, EBUSY, "nothing was changed: this change needs "
+				     "the cluster down, and cmcld waits for a cluster on node %s; "
+				     "run tocsin stop %s first", call->node, call->node);
 		else if (offline)
-			ipc_job_fail(party->job, EBUSY, "nothing was changed: this change "
-				     "needs the cluster down, and cmcld runs on node %s; run "
-				     "cmhaltcl on %s first", call->node, call->node);
+			ipc_job_fail(party->job, EBUSY, "nothing was changed: this change needs "
+				     "the cluster down, and cmcld runs on node %s; run tocsin stop "
+				     "--cluster on %s first", call->node, call->node);
 		else if (staged && cmcld_check(party, i))
 			ipc_job_fail(party->job, call->error, "nothing was changed: node %s: %s",
 				     call->node, call->text);

@@ -46,7 +46,7 @@ static int nodes_check(struct clconfd_handover *handover, const struct member_id
 					    "--powered-off %s", name, name);
 		if (voter->runs)
 			return ipc_job_fail(handover->job, EBUSY, "nothing was changed: cmcld runs "
-					    "on node %s; run cmhaltnode %s first", name, name);
+					    "on node %s; run tocsin stop %s first", name, name);
 		if (detached && !member_ids_hold(staying, id))
 			return ipc_job_fail(handover->job, EBUSY, "nothing was changed: package %s "
 					    "is detached on %s, as far as that node knows; keep %s "

@@ -39,8 +39,8 @@ static int check(struct ipc_job *job, const struct conf *old, const struct conf 
 	if (!name)
 		return 0;
 	return ipc_job_fail(job, EBUSY, "nothing was changed: the package_type of %s cannot change "
-			    "in maintenance mode; run cmruncl, then cmmodpkg -d %s, then cmmodpkg "
-			    "-m off %s", name, name, name);
+			    "in maintenance mode; run tocsin start --cluster, then cmmodpkg -d %s, "
+			    "then tocsin maintain --end %s", name, name, name);
 }
 
 bool clconfd_retype_check(struct ipc_job *job, const struct conf *next,

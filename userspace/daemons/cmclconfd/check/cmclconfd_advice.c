@@ -16,7 +16,8 @@ const char *clconfd_advice_copy(const char *path, char text[CLCONFD_TEXT_MAX])
 	char word[CLCONFD_TEXT_MAX];
 
 	if (own && !access(clconfd_etc(own, "cmclconfig"), F_OK))
-		base_str_print(text, CLCONFD_TEXT_MAX, "run cmsync -n %s %s on a node that has it",
+		base_str_print(text, CLCONFD_TEXT_MAX, "run tocsin copy -n %s %s on a node that "
+			       "has it",
 			       own->options.node, base_shell_word(path, word, sizeof(word)));
 	else
 		base_str_print(text, CLCONFD_TEXT_MAX, "copy it to this node");

@@ -102,8 +102,8 @@ static void publish(const char *package, json_t *findings)
 	utf8_object_set_new(shared.findings, package, findings);
 	pthread_mutex_unlock(&shared.lock);
 	if (*now && strcmp(before, now))
-		base_log(BASE_LOG_WARNING, "Package %s could not start on this node; cmviewcl -v "
-			 "says why", package);
+		base_log(BASE_LOG_WARNING, "Package %s could not start on this node; tocsin status "
+			 "-v says why", package);
 	else if (!*now && *before)
 		base_log(BASE_LOG_NOTICE, "Package %s passes its checks on this node again",
 			 package);

@@ -138,7 +138,7 @@ static json_t *refusal(const struct clconfd_handover *handover, const struct mem
 	}
 	if (up.count > nodes->count && allowed(handover, &up, form)) {
 		json_object_set_new(handover->job->result, "advised", json_true());
-		return utf8_sprintf("%s; run cmruncl -f -n %s", cause,
+		return utf8_sprintf("%s; run tocsin start --cluster -f -n %s", cause,
 				    clconfd_ids_print(handover->conf, &up, " -n ", names));
 	}
 	for (u16 i = 0; i < handover->configured.count; i++)

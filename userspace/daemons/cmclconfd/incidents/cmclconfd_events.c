@@ -163,8 +163,8 @@ static void run_all(struct ipc_job *job, const char *op)
 	else if (!role_check(job, conf, op))
 		return;
 	else if (!strcmp(op, "output") && !conf_package_by_name(conf, package))
-		ipc_job_fail(job, ENOENT, "package %.100s is not configured; cmviewcl names the "
-			     "packages", package);
+		ipc_job_fail(job, ENOENT, "package %.100s is not configured; tocsin status names "
+			     "the packages", package);
 	else
 		ask_all(job, conf, op);
 }
@@ -193,8 +193,8 @@ static void start_all(struct clconfd *daemon, struct ipc_request *request, json_
 	size = clconfd_store_current(daemon, &data, &head, &reason);
 	if (size < 0) {
 		ipc_reply_error(request, (int)-size, "%s: %s", clconfd_etc(daemon, "cmclconfig"),
-				size == -ENOENT ? "no cluster is configured on this node; "
-				"see cmapplyconf" : reason);
+				size == -ENOENT ? "no cluster is configured on this node; see "
+				"tocsin help deploy" : reason);
 		return;
 	}
 	job.data = (u8 *)data;

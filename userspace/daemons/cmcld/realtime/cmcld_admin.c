@@ -274,9 +274,9 @@ static void on_timer(void *arg, u64 now_ns)
 		else if (entry->stage == SAVING)
 			await_saved(cmcld, entry, now_ns);
 		else if (entry->stage == FORMING)
-			finish(cmcld, entry, ETIMEDOUT, "no cluster was formed in %llu s; "
-			       "see which nodes are missing: cmviewcl, and the log of "
-			       "cmcld on each node", FORM_WAIT_NS / BASE_NS_PER_S);
+			finish(cmcld, entry, ETIMEDOUT, "no cluster was formed in %llu s; see "
+			       "which nodes are missing: tocsin status, and the log of cmcld on "
+			       "each node", FORM_WAIT_NS / BASE_NS_PER_S);
 	}
 	deadlines_set(cmcld);
 }
@@ -415,8 +415,9 @@ void cmcld_admin_withdraw(struct cmcld *cmcld)
 
 static void refuse_outside(struct cmcld *cmcld, struct entry *entry)
 {
-	finish(cmcld, entry, ENOTCONN, "node %s is not in a running cluster; start it with "
-	       "cmruncl or cmrunnode", cmcld_node_name(cmcld, cmcld->self));
+	finish(cmcld, entry, ENOTCONN, "node %s is not in a running cluster; start it with tocsin "
+	       "start --cluster or tocsin start %s", cmcld_node_name(cmcld, cmcld->self),
+	       cmcld_node_name(cmcld, cmcld->self));
 }
 
 bool cmcld_admin_leave_asked(const struct cmcld *cmcld)

@@ -156,8 +156,8 @@ static int conf_load(const char *path, bool staged, struct conf *conf,
 
 	if (err == -ENOENT)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
-			       "%s: no cluster is configured on this node; write a "
-			       "cluster file and install it with cmapplyconf", path);
+			       "%s: no cluster is configured on this node; write a cluster file "
+			       "and install it with tocsin apply", path);
 	else if (err && !installed_conf_damaged(err))
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "%s: %s", path, reason);
 	else if (err && staged)
@@ -179,8 +179,8 @@ static int self_find(struct cmcld_config *config, const char *name,
 	if (config->self)
 		return 0;
 	base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
-		       "this host is called %s, and cluster %s has no node of that "
-		       "name; correct the host name, or add the node with cmapplyconf",
+		       "this host is called %s, and cluster %s has no node of that name; correct "
+		       "the host name, or add the node with tocsin add",
 		       name, config->conf->cluster.name);
 	return -ENOENT;
 }

@@ -260,7 +260,8 @@ bool assistd_footprint_find(const struct assistd_package *package, bool all,
 	base_str_print(found->text, sizeof(found->text), "%.100s appeared while a script started, "
 		       "and is still %s", found->name,
 		       found->kind == PKG_STEP_ADDRESS ? "on an interface" : "mounted");
-	dprintf(STDERR_FILENO, "cmsrvassistd: if %s may stay after a halt, run: cmapplyconf --set "
-		"'script_leaves+=%s' %s\n", found->name, found->name, package->def.name);
+	dprintf(STDERR_FILENO, "cmsrvassistd: if %s may stay after a halt, run: tocsin edit "
+		"--no-restart --set 'script_leaves+=%s' %s\n", found->name, found->name,
+		package->def.name);
 	return true;
 }

@@ -13,7 +13,7 @@
 
 #define TAIL_BYTES	8192
 #define ADVICE		"scripts and commands cannot reach systemd or a container engine; use " \
-			"service_unit or cmmakepkg --container, or add 'unconfined yes'"
+			"service_unit or tocsin make --container, or add 'unconfined yes'"
 
 /* A definition has the setting only for "unconfined no". */
 bool assistd_is_confined(const struct assistd_package *package, u16 word)

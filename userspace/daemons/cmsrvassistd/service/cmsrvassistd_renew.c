@@ -178,7 +178,7 @@ static struct assistd_process *find(struct assistd *assistd, struct ipc_request 
 	struct assistd_package *package = assistd_package_find(assistd, name);
 
 	if (!package || package->phase != ASSISTD_UP) {
-		ipc_reply_error(request, ESRCH, "%s is not running there; see cmwhy %s", name,
+		ipc_reply_error(request, ESRCH, "%s is not running there; see tocsin why %s", name,
 				name);
 		return NULL;
 	}
@@ -190,10 +190,10 @@ static struct assistd_process *find(struct assistd *assistd, struct ipc_request 
 					"ocf_promotable"))
 			return &package->service[i];
 		ipc_reply_error(request, EINVAL, "a replica is restarted only with its package: "
-				"run cmrestartpkg %s", name);
+				"run tocsin restart %s", name);
 		return NULL;
 	}
-	ipc_reply_error(request, EINVAL, "%s runs no service %s; cmviewcl -v -p %s lists them",
+	ipc_reply_error(request, EINVAL, "%s runs no service %s; tocsin status -v %s lists them",
 			name, base_json_text(args, "service"), name);
 	return NULL;
 }

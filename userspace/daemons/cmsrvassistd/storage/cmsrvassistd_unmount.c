@@ -94,7 +94,7 @@ static const struct mount_entry *innermost(const struct unmount *work,
 
 		if (other) {
 			assistd_work_say(work->fd, "%s cannot be unmounted: package %s has %s; run "
-					 "cmhaltpkg %s first", work->volume->directory, other,
+					 "tocsin stop %s first", work->volume->directory, other,
 					 entry->point, other);
 			return NULL;
 		}

@@ -442,20 +442,21 @@ const char *pkg_result_name(enum pkg_result result)
 {
 	static const char *const name[] = {
 		[PKG_DONE] = "done",
-		[PKG_E_NO_PACKAGE] = "there is no such package: see cmviewcl",
+		[PKG_E_NO_PACKAGE] = "there is no such package: see tocsin status",
 		[PKG_E_NODE] = "the node is not in the package's node list",
-		[PKG_E_NODE_DOWN] = "the node is not up in the cluster: run cmrunnode",
+		[PKG_E_NODE_DOWN] = "the node is not up in the cluster: run tocsin start <node>",
 		[PKG_E_NODE_UNABLE] = "no node can take the package now",
-		[PKG_E_SWITCHING] = "switching is disabled for the package on that node: "
-			"run cmmodpkg -e -n <node> <package>",
+		[PKG_E_SWITCHING] = "switching is disabled for the package on that node: run "
+			"tocsin start --enable <package> <node>",
 		[PKG_E_RUNNING] = "the package is running already",
 		[PKG_E_NOT_RUNNING] = "the package is not running",
 		[PKG_E_HALT_FAILED] = "the package could not be halted and may have left parts "
-			"behind: read its log, then cmhaltpkg to try again",
+			"behind: read its log, then tocsin stop to try again",
 		[PKG_E_RUN_FAILED] = "the package did not start: read its log",
 		[PKG_E_HAS_PACKAGES] = "packages are running: halt them first, or use -f",
-		[PKG_E_HALTING] = "the cluster is being halted; if cmhaltcl has ended, run "
-			"cmruncl on a member to let packages start, or cmhaltcl -f to finish",
+		[PKG_E_HALTING] = "the cluster is being halted; if cmhaltcl has ended, run tocsin "
+			"start --cluster on a member to let packages start, or tocsin stop "
+			"--cluster -f to finish",
 		[PKG_E_CANCELLED] = "a conflicting request superseded it",
 		[PKG_E_TYPE] = "its package_type does not allow that: a multi-node package does "
 			"not move and has no maintenance mode, and a system package is halted on "
@@ -465,11 +466,11 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_CAPACITY] = "the node has too little capacity left",
 		[PKG_E_SITE] = "no node of its site can take it",
 		[PKG_E_SUCCESSOR] = "another package has to halt first",
-		[PKG_E_DETACHED] = "the package is detached: attach it with cmrunnode, or if its "
-			"node is dead for certain run cmhaltpkg --abandon",
-		[PKG_E_NO_MAINTENANCE] = "a partial start needs maintenance mode: run cmmodpkg -m "
-			"on first",
-		[PKG_E_PARTIAL] = "the package was started partially: run cmhaltpkg first",
+		[PKG_E_DETACHED] = "the package is detached: attach it with tocsin start <node>, "
+			"or if its node is dead for certain run tocsin stop --abandon",
+		[PKG_E_NO_MAINTENANCE] = "a partial start needs maintenance mode: run tocsin "
+			"maintain first",
+		[PKG_E_PARTIAL] = "the package was started partially: run tocsin stop first",
 		[PKG_E_ACTIVE] = "one of its services is active outside the cluster",
 		[PKG_E_MAINTENANCE] = "it would have to move with other packages, and is in "
 			"maintenance mode",

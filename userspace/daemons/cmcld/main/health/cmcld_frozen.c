@@ -54,7 +54,7 @@ static void overdue_set(struct cmcld_frozen *frozen, json_t *found)
 		/* After the end there is no log. */
 		if (!frozen->aside.ended && !base_json_named(frozen->overdue, name))
 			cmcld_log(LOG_ERR, "Package %s is still frozen after the isolation, by "
-				  "%s/cgroup.freeze; see cmviewcl -v", name,
+				  "%s/cgroup.freeze; see tocsin status -v", name,
 				  json_string_value(cgroup));
 	}
 	json_decref(frozen->overdue);

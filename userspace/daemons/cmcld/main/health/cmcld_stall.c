@@ -81,7 +81,7 @@ static const char *stall_print(const struct cmcld_snapshot *snapshot, char text[
 	if (disk_print(snapshot, text))
 		return REPAIR_DISK;
 	if (tie_print(snapshot, text))
-		return "Wait for it or its fence device, or follow the advice of cmviewcl -v";
+		return "Wait for it or its fence device, or follow the advice of tocsin status -v";
 	if (loss_print(snapshot, snapshot->self, 0, text))
 		return OPEN_PORT;
 	if (snapshot->isolated.regroups) {
@@ -92,7 +92,7 @@ static const char *stall_print(const struct cmcld_snapshot *snapshot, char text[
 	base_str_print(text, CMCLD_STALL_TEXT, "%s", snapshot->overdue ?
 		       "a change of members does not get enough votes" :
 		       "this node withdraws, and is halting its packages");
-	return "Wait, or look for the cause with cmviewcl -v";
+	return "Wait, or look for the cause with tocsin status -v";
 }
 
 /* A member that leaves needs a new view; without one the others would be reset. */

@@ -121,7 +121,7 @@ static void on_cancel(void *arg)
 static const char *for_journal(const struct cmcld_job *job, int code, const char *text)
 {
 	if (code == EREMOTEIO)
-		return "a migration has failed; cmwhy says why";
+		return "a migration has failed; see tocsin why";
 	return !code && !strcmp(job->op, "amendpkg") ? "done" : text;
 }
 
@@ -454,8 +454,8 @@ void cmcld_jobs_peer_lost(struct cmcld_jobs *jobs, u16 peer)
 	char text[200];
 	int i;
 
-	base_str_print(text, sizeof(text), "the connection to node %s was lost before it "
-		       "answered; see cmviewcl for its state", cmcld_jobs_node(jobs, peer));
+	base_str_print(text, sizeof(text), "the connection to node %s was lost before it answered; "
+		       "see tocsin status for its state", cmcld_jobs_node(jobs, peer));
 	for (i = 0; i < JOBS_MAX; i++) {
 		struct cmcld_job *job = &jobs->job[i];
 

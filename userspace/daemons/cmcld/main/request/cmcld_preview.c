@@ -84,8 +84,9 @@ static void enable_print(char *text, size_t size, struct cmcld_job *job, u16 lea
 
 		if (id != leaving &&
 		    pkg_preview_obstacle(room, index, id).result == PKG_E_SWITCHING)
-			base_str_print(text, size, ". If %s is repaired, run cmmodpkg -e -n %s %s",
-				       node_name(job, id), node_name(job, id), package->name);
+			base_str_print(text, size, ". If %s is repaired, run tocsin start --enable "
+				       "%s %s", node_name(job, id), package->name,
+				       node_name(job, id));
 	}
 }
 

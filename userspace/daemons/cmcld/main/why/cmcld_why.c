@@ -152,7 +152,7 @@ static void say_disabled(struct sentence *s)
 		say(s, "; disabled after %u reset%s within %u %s", resets,
 		    resets == 1 ? "" : "s", period_s / (period_s % 3600 ? 60 : 3600),
 		    period_s % 3600 ? "min" : "h");
-	say(s, ": fix the cause, then run cmmodpkg -e %s", s->package->name);
+	say(s, ": fix the cause, then run tocsin start %s", s->package->name);
 }
 
 static void say_reset(struct sentence *s)
@@ -202,7 +202,7 @@ void cmcld_why_fault(const struct conf *conf, u16 package, const struct pkg_stat
 
 static void say_removed(const struct sentence *s)
 {
-	say(s, "its node was removed: run cmhaltpkg --abandon %s, then cmmodpkg -e %s",
+	say(s, "its node was removed: run tocsin stop --abandon %s, then tocsin start --enable %s",
 	    s->package->name, s->package->name);
 }
 
@@ -217,7 +217,7 @@ static void say_detached(const struct sentence *s)
 	}
 	say(s, "it is detached: nothing watches or moves it until its node joins again");
 	if (node)
-		say(s, " (cmrunnode %s)", node->name);
+		say(s, " (tocsin start %s)", node->name);
 }
 
 /* A unit that was restarted through systemd has no failure to show. */
@@ -240,7 +240,7 @@ struct cmcld_why_facts cmcld_why_print(const struct conf *conf, u16 package,
 		return s.facts;
 	}
 	if (status->maintenance)
-		say(&s, "in maintenance mode (cmmodpkg -m off ends it); last change: ");
+		say(&s, "in maintenance mode (tocsin maintain --end ends it); last change: ");
 	if (status->failing && !status->maintenance) {
 		say_restarting(&s);
 		return s.facts;
@@ -314,11 +314,11 @@ static void say_replica(const struct sentence *s, enum pkg_result result, const 
 		say(s, "the replica of %s on %s is being restarted", replicas->name, node);
 	else if (result == PKG_E_SCORE)
 		say(s, "the replica of %s on %s may lack data, so its agent does not allow its "
-		    "promotion; cmviewcl -v -p %s shows the scores", replicas->name, node,
+		    "promotion; tocsin status -v %s shows the scores", replicas->name, node,
 		    replicas->name);
 	else
-		say(s, "the replica of %s on %s has not been demoted: run cmhaltpkg -n %s %s",
-		    replicas->name, node, node, replicas->name);
+		say(s, "the replica of %s on %s has not been demoted: run tocsin stop %s %s",
+		    replicas->name, node, replicas->name, node);
 }
 
 static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *obstacle)
@@ -332,11 +332,11 @@ static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *ob
 
 	switch (obstacle->result) {
 	case PKG_E_NODE_DOWN:
-		return say(s, "none of its nodes is in the cluster: run cmrunnode %s", node);
+		return say(s, "none of its nodes is in the cluster: run tocsin start %s", node);
 	case PKG_E_SWITCHING:
 		return say(s, "%s", cmcld_why_disabled(s->package->name, node, at, words));
 	case PKG_E_STANDBY:
-		return say(s, "%s is in standby: run cmrunnode %s", node, node);
+		return say(s, "%s is in standby: run tocsin start %s", node, node);
 	case PKG_E_NODE_UNABLE:
 		return say(s, "%s", cmcld_why_lack(s->package->name, node, at, words));
 	case PKG_E_DEPENDENCY:
@@ -347,8 +347,8 @@ static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *ob
 		return say(s, "%s has too little left of its capacity %s", node,
 			   at < capacities->count ? capacities->entry[at].name : "");
 	case PKG_E_SITE:
-		return say(s, "it does not leave its site by itself: run cmrunpkg -n %s %s", node,
-			   s->package->name);
+		return say(s, "it does not leave its site by itself: run tocsin start %s %s",
+			   s->package->name, node);
 	case PKG_E_ACTIVE:
 		return say_active(s, at, node);
 	case PKG_E_DATA:
@@ -359,8 +359,9 @@ static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *ob
 	case PKG_E_AFTER:
 		return say(s, "it starts after %s, which does not run yet", other);
 	case PKG_E_ATTRIBUTES:
-		return found ? say(s, "%s may know of newer data than the members: run cmrunnode "
-				   "%s. If it is lost for good, run cmattr --go-on", node, node) :
+		return found ? say(s, "%s may know of newer data than the members: run tocsin "
+				   "start %s. If it is lost for good, run cmattr --go-on", node,
+				   node) :
 			       say(s, "the attributes of the cluster are being read");
 	case PKG_E_REPLICA:
 	case PKG_E_SCORE:
@@ -401,16 +402,17 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 			  cmcld_why_reason(s->conf, s->package, action->why, &action->fact, words);
 
 	if (action->result == PKG_E_SWITCHING && node) {
-		say(s, "%s: switching is disabled for the package on that node: run cmmodpkg -e "
-		    "-n %s %s", name, node->name, name);
+		say(s, "%s: switching is disabled for the package on that node: run tocsin start "
+		    "--enable %s %s", name, name, node->name);
 	} else if (action->result == PKG_E_NODE_DOWN && node) {
-		say(s, "%s: the node is not up in the cluster: run cmrunnode %s", name, node->name);
+		say(s, "%s: the node is not up in the cluster: run tocsin start %s", name,
+		    node->name);
 	} else if (action->result == PKG_E_NODE_UNABLE && action->other &&
 		   action->other < PKG_LACKS) {
 		say(s, "%s cannot start now: %s", name,
 		    cmcld_why_lack(name, node ? node->name : "a node", action->other, words));
 	} else if (action->result == PKG_E_NODE_UNABLE) {
-		say(s, "%s: %s cannot take the package now: see cmviewcl -v", name,
+		say(s, "%s: %s cannot take the package now: see tocsin status -v", name,
 		    node ? node->name : "its nodes");
 	} else if (action->result >= PKG_E_DEPENDENCY && action->result <= PKG_E_SITE && node) {
 		say(s, "%s cannot start on %s: ", name, node->name);
@@ -428,14 +430,14 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 		say(s, "%s: ", name);
 		say_removed(s);
 	} else if (action->result == PKG_E_DETACHED && node) {
-		say(s, "%s: the package is detached on %s: run cmrunnode %s to attach it. If %s is "
-		    "powered off for good, run cmhaltpkg --abandon ", name, node->name, node->name,
-		    node->name);
+		say(s, "%s: the package is detached on %s: run tocsin start %s to attach it. If %s "
+		    "is powered off for good, run tocsin stop --abandon %s", name, node->name,
+		    node->name, node->name, name);
 		if (s->package->type != CONF_FAILOVER)
-			say(s, "-n %s ", node->name);
-		say(s, "%s", name);
+			say(s, " %s", node->name);
 	} else if (action->result == PKG_E_PARTIAL) {
-		say(s, "%s: the package was started partially: run cmhaltpkg %s first", name, name);
+		say(s, "%s: the package was started partially: run tocsin stop %s first", name,
+		    name);
 	} else if (action->result == PKG_E_RUN_FAILED) {
 		say(s, "%s: the package did not start: %s%s", name, why, *why ? ": " : "");
 		say_log(s, node);
@@ -443,7 +445,7 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 		say(s, "%s: the package could not be halted and may have left parts behind: %s%s",
 		    name, why, *why ? ": " : "");
 		say_log(s, node);
-		say(s, ", then cmhaltpkg %s to try again; see halt-aborted.rst", name);
+		say(s, ", then tocsin stop %s to try again; see halt-aborted.rst", name);
 	} else {
 		return false;
 	}
@@ -481,12 +483,12 @@ static bool say_move(const struct sentence *s, const struct pkg_action *action,
 		say_not_moved(s, action, node);
 	else if (action->result == PKG_E_STANDBY && node)
 		say(s, "%s cannot start on %s: the node is in standby. Name another one with -n, "
-		    "or run cmrunnode %s", name, node->name, node->name);
+		    "or run tocsin start %s", name, node->name, node->name);
 	else if (action->result == PKG_E_STAYS_DOWN && node)
-		say(s, "%s: %s: see cmviewcl -v -p %s. To end the standby, run cmrunnode %s", name,
-		    pkg_result_name(action->result), name, node->name);
+		say(s, "%s: %s: see tocsin status -v %s. To end the standby, run tocsin start %s",
+		    name, pkg_result_name(action->result), name, node->name);
 	else if (action->result == PKG_E_MAINTENANCE)
-		say(s, "%s: %s: run cmmodpkg -m off %s first", name,
+		say(s, "%s: %s: run tocsin maintain --end %s first", name,
 		    pkg_result_name(action->result), name);
 	else if (action->result == PKG_E_FAILBACK && node && s->package->placement.preference_count)
 		say(s, "%s: prefer_away_from would take it to %s at once: run cmmodpkg -d %s first",

@@ -105,7 +105,7 @@ const char *cmcld_why_stall(const struct conf *conf, const struct conf_package *
 	static const char *const because[PKG_STALLS] = {
 		[PKG_STALL_NEEDED] = "the quorum or other packages need it",
 		[PKG_STALL_NO_NODE] = "no other node is known to be able to take the package",
-		[PKG_STALL_DISABLED] = "AUTO_RUN is disabled: run cmmodpkg -e ",
+		[PKG_STALL_DISABLED] = "AUTO_RUN is disabled: run tocsin start --enable ",
 		[PKG_STALL_MAINTENANCE] = "the package is in maintenance mode",
 	};
 	bool reset = status->stall == PKG_STALL_RESET;

@@ -14,7 +14,7 @@ const char *cmcld_why_setback(const struct conf *conf, u16 package, const struct
 		[PKG_SETBACK_UNABLE] = "the target could no longer take the package",
 		[PKG_SETBACK_LOST] = "the target was lost",
 		[PKG_SETBACK_OUTDATED] = "the package was changed since its start: run "
-			"cmrestartpkg ",
+			"tocsin restart ",
 		[PKG_SETBACK_BUSY] = "the package was being restarted, changed or detached",
 		[PKG_SETBACK_ASSIST] = "cmsrvassistd ended on the guest's node",
 	};

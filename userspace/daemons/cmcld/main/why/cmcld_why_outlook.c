@@ -14,7 +14,7 @@ const char *cmcld_why_lack(const char *package, const char *node, u16 lack,
 		[PKG_LACK_UNHEARD] = "has not reported yet that it is ready for packages",
 		[PKG_LACK_LEAVING] = "is leaving the cluster",
 		[PKG_LACK_DETACHING] = "is detaching its packages",
-		[PKG_LACK_WITHDRAWS] = "withdraws from the cluster; cmviewcl -v says why",
+		[PKG_LACK_WITHDRAWS] = "withdraws from the cluster; tocsin status -v says why",
 		[PKG_LACK_ASSIST] = "waits for its cmsrvassistd: see systemctl status "
 				    "tocsin-cmsrvassistd there",
 		[PKG_LACK_OWN_DISK] = "cannot write to its own disk",
@@ -47,9 +47,9 @@ const char *cmcld_why_disabled(const char *package, const char *node, u16 until,
 		base_str_print(text, CMCLD_WHY_MAX, "switching is disabled on %s until the cluster "
 			       "tries again", node);
 	else
-		base_str_print(text, CMCLD_WHY_MAX, "switching is disabled on %s%s: run cmmodpkg "
-			       "-e -n %s %s", node, until == PKG_UNTIL_TIMEOUT ?
-			       " until its failure_timeout has passed" : "", node, package);
+		base_str_print(text, CMCLD_WHY_MAX, "switching is disabled on %s%s: run tocsin "
+			       "start --enable %s %s", node, until == PKG_UNTIL_TIMEOUT ?
+			       " until its failure_timeout has passed" : "", package, node);
 	return text;
 }
 

@@ -67,7 +67,7 @@ static void explain(const struct cmcld *cmcld, const struct hold_thing *thing, c
 	char remedy[200];
 
 	if (package)
-		base_str_print(remedy, sizeof(remedy), "run cmhaltpkg %s", package);
+		base_str_print(remedy, sizeof(remedy), "run tocsin stop %s", package);
 	else if (thing->kind == HOLD_TAPE)
 		base_str_print(remedy, sizeof(remedy), "run cmtape release %s", thing->name);
 	else if (thing->name[0] == '/')

@@ -52,7 +52,8 @@ static void result_print(const struct cmcld *cmcld, const struct hold_action *ac
 		break;
 	case HOLD_E_FULL:
 		base_str_print(reply->text, size, "%d holds exist, and there is no room for %s %s; "
-			       "release what is not in use (cmviewcl -v)", HOLD_SLOTS, noun, name);
+			       "release what is not in use (tocsin status -v)", HOLD_SLOTS, noun,
+			       name);
 		break;
 	case HOLD_E_SILENT:
 		base_str_print(reply->text, size, "%s %s: node %s, the coordinator, does not "

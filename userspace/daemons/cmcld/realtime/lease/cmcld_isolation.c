@@ -184,7 +184,7 @@ bool cmcld_isolation_request(struct cmcld *cmcld, const struct cmcld_request *re
 	if (!refused)
 		return false;
 	base_str_print(reply.text, sizeof(reply.text), "node %s has no quorum, or is leaving; see "
-		       "cmviewcl", cmcld_node_name(cmcld, cmcld->self));
+		       "tocsin status", cmcld_node_name(cmcld, cmcld->self));
 	cmcld_tell(cmcld, CMCLD_TELL_REPLY, 0, &reply, sizeof(reply));
 	return true;
 }

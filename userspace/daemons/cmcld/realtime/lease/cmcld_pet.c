@@ -45,8 +45,8 @@ static void late_check(struct cmcld *cmcld, u64 now_ns)
 	if (late <= pet->warn_ns)
 		return;
 	cmcld_log(LOG_WARNING, "Warning: cmcld was unable to run for the last %" PRIu64
-		  ".%" PRIu64 " seconds. MEMBER_TIMEOUT leaves little reserve for that; "
-		  "cmcheckconf -v prints a value that fits. Look for a real-time process or an "
+		  ".%" PRIu64 " seconds. MEMBER_TIMEOUT leaves little reserve for that; tocsin "
+		  "check -v prints a value that fits. Look for a real-time process or an "
 		  "overloaded host.",
 		  (u64)(late / BASE_NS_PER_S),
 		  (u64)(late % BASE_NS_PER_S / (100 * BASE_NS_PER_MS)));
@@ -191,16 +191,17 @@ int cmcld_pet_check(const struct cmcld *cmcld, const struct conf *next,
 	u64 timeout_ns = next->cluster.safety_timeout_ns, late_ns = cmcld->pet->late_max_ns;
 	unsigned int has_s = cmcld_watchdog_seconds(cmcld->watchdog);
 	unsigned int least_s = cmcld_watchdog_least(timeout_ns + conf_takeover_margin_ns(next));
+	const char *self = cmcld_node_name(cmcld, cmcld->self);
 
 	if (timeout_ns < cmcld->config->options.on_detach_ns)
 		base_str_print(why, CMCLD_CONFIG_TEXT_MAX, "SAFETY_TIMEOUT is below its "
 			       "CMCLD_ON_DETACH_MS; lower that in its tocsin.conf, then run "
-			       "cmhaltnode -f and cmrunnode there");
+			       "tocsin stop -f %s and tocsin start %s", self, self);
 	else if (has_s && has_s < least_s)
 		base_str_print(why, CMCLD_CONFIG_TEXT_MAX, "its hardware watchdog would reset it "
 			       "first, after %u s; set CMCLD_WATCHDOG_TIMEOUT_S=%u or more in its "
-			       "tocsin.conf, then run cmhaltnode -f and cmrunnode there", has_s,
-			       least_s);
+			       "tocsin.conf, then run tocsin stop -f %s and tocsin start %s",
+			       has_s, least_s, self, self);
 	else if (timeout_ns < cmcld->conf->cluster.safety_timeout_ns && timeout_ns < 2 * late_ns)
 		base_str_print(why, CMCLD_CONFIG_TEXT_MAX, "its cmcld has been late by %" PRIu64
 			       " ms since it started, so this SAFETY_TIMEOUT could reset the node; "

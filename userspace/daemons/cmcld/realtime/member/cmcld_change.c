@@ -51,7 +51,7 @@ static int waits_check(struct cmcld *cmcld, u32 kinds, char *why)
 		unfenced = wait.id;
 	if (unfenced)
 		return refuse(why, -EAGAIN, "node %s is silent, and is not known to be off; wait "
-			      "for its fence device, or follow the advice of cmviewcl -v",
+			      "for its fence device, or follow the advice of tocsin status -v",
 			      cmcld_node_name(cmcld, unfenced));
 	return 0;
 }
@@ -64,7 +64,7 @@ static int members_check(struct cmcld *cmcld, const struct conf *next, u32 kinds
 
 	if (!view)
 		return refuse(why, -EAGAIN, "its cmcld runs but is not a member; wait until it is "
-			      "one, or run cmhaltnode %s", cmcld_node_name(cmcld, cmcld->self));
+			      "one, or run tocsin stop %s", cmcld_node_name(cmcld, cmcld->self));
 	err = waits_check(cmcld, kinds, why);
 	if (err)
 		return err;
@@ -73,12 +73,12 @@ static int members_check(struct cmcld *cmcld, const struct conf *next, u32 kinds
 		const char *name = cmcld_node_name(cmcld, id);
 
 		if (!conf_node_by_id(next, id))
-			return refuse(why, -EBUSY, "node %s is a member; run cmhaltnode %s first",
+			return refuse(why, -EBUSY, "node %s is a member; run tocsin stop %s first",
 				      name, name);
 		if (kinds & CONF_STEP_PATHS && id != cmcld->self &&
 		    !(kept & cmcld_nodes_paths_up(cmcld, id)))
 			return refuse(why, -ENETDOWN, "no heartbeat network that stays as it is "
-				      "reaches node %s; see cmviewcl -v", name);
+				      "reaches node %s; see tocsin status -v", name);
 	}
 	return 0;
 }
@@ -91,8 +91,8 @@ static int packages_check(struct cmcld *cmcld, const struct conf *next, char *wh
 
 		cmcld_pkg_status(cmcld, i, &status);
 		if (status.state != PKG_HALTED && !conf_package_by_name(next, name))
-			return refuse(why, -EBUSY, "package %s is %s; run cmhaltpkg %s first", name,
-				      pkg_state_name(status.state), name);
+			return refuse(why, -EBUSY, "package %s is %s; run tocsin stop %s first",
+				      name, pkg_state_name(status.state), name);
 		if (status.node && !conf_node_by_id(next, status.node))
 			return refuse(why, -EAGAIN, "package %s is still %s on node %s", name,
 				      pkg_state_name(status.state),
@@ -113,12 +113,12 @@ static int types_check(struct cmcld *cmcld, const struct conf *next, bool *barre
 		cmcld_pkg_status(cmcld, i, &status);
 		if (status.maintenance)
 			return refuse(why, -EBUSY, "the package_type of %s cannot change in "
-				      "maintenance mode; run %s %s, then cmmodpkg -m off %s", name,
-				      status.state == PKG_HALTED ? "cmmodpkg -d" : "cmhaltpkg",
-				      name, name);
+				      "maintenance mode; run %s %s, then tocsin maintain --end %s",
+				      name, status.state == PKG_HALTED ? "cmmodpkg -d" :
+				      "tocsin stop", name, name);
 		if (status.state != PKG_HALTED)
 			return refuse(why, -EBUSY, "the package_type of %s cannot change while it "
-				      "is %s; run cmhaltpkg %s first", name,
+				      "is %s; run tocsin stop %s first", name,
 				      pkg_state_name(status.state), name);
 		barred[i] = true;
 	}
@@ -141,7 +141,7 @@ static int replicas_check(struct cmcld *cmcld, const struct conf *next, bool *ba
 		cmcld_pkg_status(cmcld, i, &status);
 		if (status.state != PKG_HALTED)
 			return refuse(why, -EBUSY, "the %s of %s cannot be renamed or removed "
-				      "while it is %s; run cmhaltpkg %s first",
+				      "while it is %s; run tocsin stop %s first",
 				      drbd ? "DRBD resource" : "promotable service",
 				      package->name, pkg_state_name(status.state), package->name);
 		barred[i] = true;
@@ -252,12 +252,15 @@ int cmcld_change_take(struct cmcld *cmcld, const struct conf *next, bool settled
 	const char *obstacle = next->cluster.generation == cmcld->expected ? NULL :
 			       unprepared_obstacle(cmcld, next, kinds);
 	const struct core_view *view = cmcld_member_view(cmcld);
+	const char *self = cmcld_node_name(cmcld, cmcld->self);
 	int err;
 
+	if (obstacle && view && view->count > 1)
+		return refuse(why, -EINVAL, "%s was not prepared by cmapplyconf; run tocsin stop "
+			      "--cluster -f and tocsin start --cluster", obstacle);
 	if (obstacle)
-		return refuse(why, -EINVAL, "%s was not prepared by cmapplyconf; run %s", obstacle,
-			      view && view->count > 1 ? "cmhaltcl -f and cmruncl" :
-							"cmhaltnode and cmrunnode");
+		return refuse(why, -EINVAL, "%s was not prepared by cmapplyconf; run tocsin stop "
+			      "%s and tocsin start %s", obstacle, self, self);
 	err = kernel_take(cmcld, next, kinds, why);
 	if (err)
 		return err;
@@ -301,7 +304,7 @@ int cmcld_change_key(struct cmcld *cmcld, const struct base_key key[2],
 
 	if (err == -EKEYREJECTED)
 		return refuse(why, err, "its key file was replaced while cmcld ran; restore the "
-			      "file, or run cmhaltcl and cmruncl");
+			      "file, or run tocsin stop --cluster and tocsin start --cluster");
 	if (err)
 		return refuse(why, err, "tocsin.ko rejects the key: %s", strerror(-err));
 	if (cmcld_session_rekey(cmcld->session, key))

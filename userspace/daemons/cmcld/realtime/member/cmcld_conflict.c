@@ -44,6 +44,6 @@ bool cmcld_conflict_waits(const struct cmcld *cmcld, struct cmcld_wait *wait)
 		base_str_print(wait->what, sizeof(wait->what), "a choice between two "
 			       "configurations: generation %" PRIu64 " has another content on %s",
 			       conflict.generation, with);
-	base_str_print(wait->remedy, sizeof(wait->remedy), "cmviewcl -v shows the command");
+	base_str_print(wait->remedy, sizeof(wait->remedy), "tocsin status -v shows the command");
 	return true;
 }

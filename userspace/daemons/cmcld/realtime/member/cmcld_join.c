@@ -151,10 +151,10 @@ bool cmcld_join_waits(const struct cmcld *cmcld, struct cmcld_wait *wait)
 		return true;
 	}
 	wait->until_ns = join->not_before_ns;
-	base_str_print(wait->what, sizeof(wait->what), "the end of the rejoin delay: this node "
-		       "was excluded or went down %u times within an hour; see cmwhy --list",
+	base_str_print(wait->what, sizeof(wait->what), "the end of the rejoin delay: this node was "
+		       "excluded or went down %u times within an hour; see tocsin why --list",
 		       join->downs);
-	base_str_print(wait->remedy, sizeof(wait->remedy), "to let it join now: cmrunnode %s",
+	base_str_print(wait->remedy, sizeof(wait->remedy), "to let it join now: tocsin start %s",
 		       cmcld_node_name(cmcld, cmcld->self));
 	return true;
 }

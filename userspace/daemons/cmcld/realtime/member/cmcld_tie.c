@@ -95,8 +95,8 @@ void cmcld_tie_refusal_update(struct cmcld *cmcld)
 		return;
 	cmcld->refusal = refusal;
 	if (refusal)
-		cmcld_log(LOG_ERR, "The %s would refuse its vote: %s; cmviewcl -v shows what to do",
-			  conf_arbiter_name(cmcld->conf) ?: "arbiter",
+		cmcld_log(LOG_ERR, "The %s would refuse its vote: %s; tocsin status -v shows what "
+			  "to do", conf_arbiter_name(cmcld->conf) ?: "arbiter",
 			  cmcld_tie_refusal_why(refusal));
 	packages_tell(cmcld);
 }

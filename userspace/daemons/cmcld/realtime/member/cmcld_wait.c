@@ -82,24 +82,24 @@ static const char *connected_node(struct cmcld *cmcld, const struct member_await
 static void remedy_print(struct cmcld *cmcld, const struct member_awaited *awaited,
 			 char *text, size_t size)
 {
-	char names[sizeof(((struct cmcld_wait *)NULL)->remedy) - 48] = "";
+	char names[sizeof(((struct cmcld_wait *)NULL)->remedy) - 64] = "";
 	const char *connected = connected_node(cmcld, awaited);
 
 	if (awaited->first)
 		base_str_print(text, size, "the first start of a cluster needs all its nodes");
 	else if (!awaited->enough && connected)
 		base_str_print(text, size, "%s answers by TCP, but does not take part. Check that "
-			       "the firewalls pass the heartbeats (UDP), and what cmviewcl says on "
-			       "that node", connected);
+			       "the firewalls pass the heartbeats (UDP), and what tocsin status "
+			       "says on that node", connected);
 	else if (!awaited->enough)
 		minority_print(cmcld, awaited, text, size);
 	else if (names_print(cmcld, awaited->present, awaited->present_count, " -n ", names,
 			     sizeof(names)))
-		base_str_print(text, size, "to start without the missing nodes: cmruncl -n %s",
-			       names);
+		base_str_print(text, size, "to start without the missing nodes: tocsin start "
+			       "--cluster -n %s", names);
 	else
-		base_str_print(text, size, "to start without the missing nodes: cmruncl, with -n "
-			       "for each node that is up");
+		base_str_print(text, size, "to start without the missing nodes: tocsin start "
+			       "--cluster, with -n for each node that is up");
 }
 
 static void awaited_print(struct cmcld *cmcld, const struct member_awaited *awaited,
@@ -131,7 +131,8 @@ static void wait_fill(struct cmcld *cmcld, struct cmcld_wait *wait)
 	} else if (cmcld_member_phase(cmcld) == MEMBER_PHASE_SEARCHING &&
 		   !cmcld->config->options.autostart) {
 		base_str_print(wait->what, sizeof(wait->what), "a running cluster to join");
-		base_str_print(wait->remedy, sizeof(wait->remedy), "to start one: cmruncl");
+		base_str_print(wait->remedy, sizeof(wait->remedy), "to start one: tocsin start "
+			       "--cluster");
 	}
 }
 

@@ -190,7 +190,7 @@ void cmcld_attr_request(struct cmcld *cmcld, const struct cmcld_request *request
 {
 	if (!cmcld_member_view(cmcld))
 		reply_send(cmcld, request->id, ENOTCONN, "this node is not in a running cluster; "
-			   "start it with cmruncl or cmrunnode");
+			   "start it with tocsin start --cluster or tocsin start NODE");
 	else if (!attr_room(cmcld->attrs->attr))
 		reply_send(cmcld, request->id, EBUSY, "too many attributes are being written; "
 			   "try again");

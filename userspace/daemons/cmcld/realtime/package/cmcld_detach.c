@@ -107,7 +107,7 @@ static bool has_failed_halt(struct cmcld *cmcld, char why[CMCLD_REPLY_TEXT_MAX])
 		if (status.state != PKG_HALT_FAILED || status.node != cmcld->self)
 			continue;
 		base_str_print(why, CMCLD_REPLY_TEXT_MAX, "%s could not be halted on %s: read its "
-			       "log, then cmhaltpkg %s to try again", name,
+			       "log, then tocsin stop %s to try again", name,
 			       cmcld_node_name(cmcld, cmcld->self), name);
 		return true;
 	}
@@ -192,7 +192,7 @@ static bool begin(struct cmcld *cmcld, u64 id)
 	for (u16 i = 0; i < cluster->node_count; i++)
 		if (!view || core_view_find(view, cluster->node[i].id) < 0)
 			return answer(cmcld, id, EHOSTDOWN, "node %s is not a member, and could "
-				      "start a detached package a second time; run cmrunnode %s "
+				      "start a detached package a second time; run tocsin start %s "
 				      "first",
 				      cluster->node[i].name, cluster->node[i].name);
 	if (has_failed_halt(cmcld, why) || cmcld_held_check(cmcld, why) == CMCLD_HELD_IN_USE)

@@ -147,7 +147,7 @@ void cmcld_output_result(const struct cmcld *cmcld, const struct pkg_action *res
 		 !pkg_status_on(cmcld_pkg_library(cmcld), result->package, result->node, &status) &&
 		 status.status == PKG_STATUS_RELOCATE_WAIT)
 		base_str_print(text, CMCLD_REPLY_TEXT_MAX, "%s: its node %s is lost, and the "
-			       "takeover wait has not ended; see cmviewcl -v",
+			       "takeover wait has not ended; see tocsin status -v",
 			       cmcld->conf->package[result->package].name,
 			       cmcld_node_name(cmcld, status.node));
 	else

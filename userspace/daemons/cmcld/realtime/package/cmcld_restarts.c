@@ -25,8 +25,8 @@ bool cmcld_restarts_request(struct cmcld *cmcld, const struct cmcld_request *req
 		err = pkg_run_forgive(cmcld_pkg_library(cmcld),
 				      (u16)(package - cmcld->conf->package), request->service);
 	if (err == -ENOENT)
-		base_str_print(reply.text, sizeof(reply.text), "%s has no service %s; cmviewcl -v "
-			       "lists them", request->package, request->service);
+		base_str_print(reply.text, sizeof(reply.text), "%s has no service %s; tocsin "
+			       "status -v lists them", request->package, request->service);
 	else if (err)
 		base_str_print(reply.text, sizeof(reply.text), "%s is not running; its next start "
 			       "resets all restart counters", request->package);

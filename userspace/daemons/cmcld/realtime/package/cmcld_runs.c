@@ -102,7 +102,7 @@ static int claims_check(struct cmcld *cmcld, bool *barred, char *why)
 
 		if (node && conf_claims_moved(claims, outline, &move)) {
 			base_str_print(why, CMCLD_CONFIG_TEXT_MAX, "%s %.255s cannot go to package "
-				       "%s: package %s still has it on node %s; run cmhaltpkg %s "
+				       "%s: package %s still has it on node %s; run tocsin stop %s "
 				       "first", move.keyword, move.value, move.to->name, name,
 				       cmcld_node_name(cmcld, node), name);
 			return -EBUSY;
@@ -142,8 +142,8 @@ int cmcld_runs_check(struct cmcld *cmcld, const struct conf *next, bool barred[C
 		used += size ? sizeof(struct cmcld_entry) + size : 0;
 		if (used <= OWN_BYTES && !(barred[i] && size))
 			continue;
-		base_str_print(why, CMCLD_CONFIG_TEXT_MAX, "package %s is not halted%s; run "
-			       "cmhaltpkg %s first", name, barred[i] ? "" :
+		base_str_print(why, CMCLD_CONFIG_TEXT_MAX, "package %s is not halted%s; run tocsin "
+			       "stop %s first", name, barred[i] ? "" :
 			       ", and too many running packages were changed", name);
 		return -EBUSY;
 	}

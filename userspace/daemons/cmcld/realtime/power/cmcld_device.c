@@ -45,8 +45,8 @@ static void state_set(struct cmcld *cmcld, struct cmcld_target *target,
 		cmcld_log(LOG_NOTICE, "Fence device %s of node %s works again", agent, node);
 		cmcld_event("fence-device-up", "peer=%s agent=%s", node, agent);
 	} else {
-		cmcld_log(LOG_WARNING, "Fence device %s of node %s fails; cmviewcl -v says why",
-			  agent, node);
+		cmcld_log(LOG_WARNING, "Fence device %s of node %s fails; tocsin status -v says "
+			  "why", agent, node);
 		cmcld_event("fence-device-down", "peer=%s agent=%s why=\"%s\"", node, agent, why);
 	}
 }

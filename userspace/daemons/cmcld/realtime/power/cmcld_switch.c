@@ -51,7 +51,7 @@ static void off_fail(struct cmcld *cmcld, struct cmcld_target *target)
 	bool waits = target->tie || cmcld->conf->cluster.fencing.policy == CONF_FENCE_REQUIRED;
 
 	if (!target->failed) {
-		cmcld_log(LOG_ERR, "Node %s is not known to be off; cmwhy says why. %s", node,
+		cmcld_log(LOG_ERR, "Node %s is not known to be off; see tocsin why. %s", node,
 			  waits ? "Its packages are not taken over until it is off." :
 			  "The takeover relies on its lease.");
 		cmcld_event("fence-failed", "peer=%s took_ns=%" PRIu64 " waits=%d devices=%u "
