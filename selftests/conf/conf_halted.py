@@ -78,8 +78,8 @@ class Halts:
             assert advice in units.run(n1, "cmruncl", "-f", "-n", "n1", code=1)
             units.off(n1)
             advice = units.run(n2, "cmruncl", code=1).split(": ")[-1].split()
-            assert advice == ["cmruncl", "-f", "-n", "n2", "-n", "n3"], advice
-            units.run(n2, *advice)
+            assert advice == "tocsin start --cluster -f -n n2 -n n3".split(), advice
+            units.run(n2, *advice[1:])
             units.together([n2, n3])
 
     def test_lost_site(self):

@@ -60,7 +60,7 @@ def container_traps():
                               ("error", "/bin/sh -c 'exec docker run --restart=always b'"),
                               ("", "/usr/bin/docker exec a run"), ("", "/opt/docker/app run"),
                               ("", "/usr/bin/docker events | /opt/app start")):
-        expect(severity, "cmmakepkg --container", f'service_name s@;service_cmd "{command}"')
+        expect(severity, "tocsin make --container", f'service_name s@;service_cmd "{command}"')
     for severity, options in (("error", "--restart=always"), ("error", "--restart on-failure:3"),
                               ("error", "-e A=b|c --restart  unless-stopped --init"),
                               ("", "--restart=no"), ("", "-e restart=always")):

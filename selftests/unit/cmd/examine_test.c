@@ -155,7 +155,7 @@ static void checklist_knows_fence_devices(void **state)
 	power_expect(4, false, up, "only the tie of two members");
 	power_expect(3, false, unproved, "todo     tie-breaker");
 	power_expect(3, false, unproved, "todo     fence devices");
-	power_expect(2, true, unproved, "on n1, run cmdrill --fence n2\n");
+	power_expect(2, true, unproved, "on n1, run tocsin drill --fence n2\n");
 	power_expect(2, true, "{'status':'up','measured':true}", "ok       fence devices");
 	power_expect(3, false, up, "ok       fence devices");
 	power_expect(3, false, down, "fence_x of n1 fails on n3: no route\n");

@@ -51,7 +51,8 @@ static void shows_the_configuration(void)
 	int code = cmviewcl();
 
 	if (code || !strstr(text, "only the configuration is shown") || !strstr(text, "demo") ||
-	    !strstr(text, "start it with cmrunnode, or with cmruncl when no node is up"))
+	    !strstr(text, "start it with tocsin start ") ||
+	    !strstr(text, ", or with tocsin start --cluster when no node is up"))
 		fail_msg("exit status %d: %s", code, text);
 }
 

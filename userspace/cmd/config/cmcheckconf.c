@@ -73,7 +73,7 @@ static int packages_find(const struct cmd_conf *run)
 
 	json_array_foreach(run->checked, at, name)
 		if (!conf_package_by_name(run->conf, json_string_value(name)))
-			return cmd_error("package %s is not configured; cmviewcl lists the "
+			return cmd_error("package %s is not configured; tocsin status lists the "
 					 "packages", json_string_value(name));
 	return CMD_OK;
 }

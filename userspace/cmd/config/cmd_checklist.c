@@ -173,7 +173,7 @@ static const struct item {
 	{ "heartbeat networks", NODES, heartbeats, "two or more work between all nodes",
 	  "add or repair a second network with HEARTBEAT_IP" },
 	{ "isolation", NODES, isolation, "all nodes can wait for a quorum",
-	  "run cmapplyconf --unset ISOLATION_TIMEOUT, and remove obstacles that cmviewcl -v "
+	  "run tocsin edit --unset ISOLATION_TIMEOUT, and remove obstacles that tocsin status -v "
 	  "names" },
 	{ "crash dumps", NODES, crash_dumps, "all nodes have loaded a crash kernel",
 	  "set up kdump, and reboot" },
@@ -192,7 +192,7 @@ static const struct item {
 	{ "alerts", CLUSTER, alerts, "configured; test the delivery with cmalert --test",
 	  "set ALERT_MAIL_ID or ALERT_COMMAND" },
 	{ "failover", PACKAGES, failover, "all failover packages have a second node and AUTO_RUN",
-	  "name a second node, and enable AUTO_RUN with cmmodpkg -e" },
+	  "name a second node, and enable AUTO_RUN with tocsin start --enable" },
 	{ "probes", PACKAGES, probes, "all packages with services have a probe or agent",
 	  "add a service_probe" },
 	{ "reservations", NODES, reservations, "held, and seen by the packages' other nodes",

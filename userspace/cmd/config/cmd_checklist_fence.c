@@ -69,7 +69,8 @@ enum mark checklist_power_tie(const struct subject *node)
 			       "better choice, because a dead power supply also silences the BMC.");
 		return OK;
 	}
-	checklist_note(node, "The fence devices do not break the tie now; cmviewcl -v says why.");
+	checklist_note(node, "The fence devices do not break the tie now; tocsin status -v says "
+		       "why.");
 	return MISSING;
 }
 
@@ -88,8 +89,8 @@ static enum mark device_mark(const struct subject *node, const char *observer, c
 	if (!base_json_is(device, "status", "up"))
 		return UNKNOWN;
 	if (!base_json_flag(device, "measured")) {
-		checklist_note(node, "%s of %s is not used before its drill: on %s, run "
-			       "cmdrill --fence %s", agent, node->name, observer, node->name);
+		checklist_note(node, "%s of %s is not used before its drill: on %s, run tocsin "
+			       "drill --fence %s", agent, node->name, observer, node->name);
 		return MISSING;
 	}
 	return OK;

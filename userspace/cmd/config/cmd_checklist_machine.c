@@ -45,8 +45,8 @@ enum mark checklist_cloud_timeouts(const struct subject *node)
 	if (survived_ns >= cloud->pause_s * BASE_NS_PER_S)
 		return OK;
 	timeout_ns = cmd_cloud_timeout_ns(&timing, cloud->pause_s);
-	checklist_note(node, "Run cmapplyconf --set MEMBER_TIMEOUT=%llums "
-		       "--set SAFETY_TIMEOUT=%llums", timeout_ns / MS,
+	checklist_note(node, "Run tocsin edit --set MEMBER_TIMEOUT=%llums --set "
+		       "SAFETY_TIMEOUT=%llums", timeout_ns / MS,
 		       (safety_ns > timeout_ns ? safety_ns : timeout_ns) / MS);
 	if (timeout_ns > timing.timeout_ns)
 		checklist_note(node, "A failover then takes %llu ms longer.",

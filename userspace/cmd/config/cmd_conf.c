@@ -191,7 +191,7 @@ static int begin(struct cmd_conf *run)
 	run->before = run->old ? run->old->cluster.generation : 0;
 	if (run->expected && run->expected != run->before)
 		return cmd_error("nothing was changed: the installed generation is %llu, not %llu; "
-				 "cmgetconf --history shows the changes",
+				 "tocsin undo --list shows the changes",
 				 (unsigned long long)run->before,
 				 (unsigned long long)run->expected);
 	if (!*run->id)
@@ -205,7 +205,7 @@ static int begin(struct cmd_conf *run)
 	else if (run->cluster_file)
 		conf_init(run->conf);
 	else if (run->tape_file)
-		return cmd_error("no cluster is configured on this node; see cmapplyconf");
+		return cmd_error("no cluster is configured on this node; see tocsin help deploy");
 	else
 		return cmd_error("no cluster is configured on this node: give its cluster file "
 				 "with -C");
@@ -261,7 +261,8 @@ static int leave_out(struct conf *conf, const char *name)
 	size_t at;
 
 	if (!package)
-		return cmd_error("package %s is not configured; cmviewcl lists the packages", name);
+		return cmd_error("package %s is not configured; tocsin status lists the packages",
+				 name);
 	at = (size_t)(package - conf->package);
 	conf->package_count--;
 	memmove(&conf->package[at], package + 1, (conf->package_count - at) * sizeof(*package));

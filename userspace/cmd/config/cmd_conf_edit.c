@@ -113,8 +113,8 @@ static int compose(struct cmd_conf *run)
 	session->overtaken = !now || strcmp(now, session->original);
 	free(now);
 	if (session->overtaken)
-		return cmd_error("nothing was changed: %s%s was changed during your edit; "
-				 "cmgetconf --history shows how", name ? "package " : "the cluster",
+		return cmd_error("nothing was changed: %s%s was changed during your edit; tocsin "
+				 "undo --list shows how", name ? "package " : "the cluster",
 				 name ?: "");
 	session->generation = run->old->cluster.generation;
 	if (name && !run->report->errors && !conf_package_by_name(run->conf, name)->place.line)
@@ -153,11 +153,10 @@ static void session_close(const struct cmd_conf *run, const struct session *sess
 	else if (session->overtaken)
 		cmd_error("your edit is kept in %s", session->path);
 	else
-		cmd_error("your edit is kept; when it is ready, apply it with: cmapplyconf%s "
-			  "--if-generation %llu -%c %s",
-			  run->restart ? " --restart" : run->now ? " --now" : "",
-			  (unsigned long long)session->generation, session->package ? 'P' : 'C',
-			  session->path);
+		cmd_error("your edit is kept; when it is ready, apply it with: tocsin apply%s "
+			  "--if-generation %llu %s",
+			  run->restart ? "" : run->now ? " --now" : " --no-restart",
+			  (unsigned long long)session->generation, session->path);
 }
 
 int cmd_conf_edit(struct cmd_conf *run, const char *package, bool force)

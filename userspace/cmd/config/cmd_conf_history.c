@@ -23,8 +23,8 @@
 int cmd_history_number(const char *text, u64 *generation)
 {
 	if (base_str_u64(text, 1, INT64_MAX, generation))
-		return cmd_usage_error("'%s' is not the number of a generation; cmgetconf "
-				       "--history lists them", text);
+		return cmd_usage_error("'%s' is not the number of a generation; tocsin undo --list "
+				       "lists them", text);
 	return CMD_OK;
 }
 
@@ -162,7 +162,7 @@ static void row_print(const json_t *origin)
 	for (size_t i = 0; i < json_array_size(lines) && i < LINES_LISTED; i++)
 		printf("  %s\n", json_string_value(json_array_get(lines, i)) ?: "");
 	if (all > LINES_LISTED)
-		printf("  and %lld more: cmgetconf --history %lld\n", all - LINES_LISTED,
+		printf("  and %lld more: tocsin undo --list %lld\n", all - LINES_LISTED,
 		       generation);
 	settings_print(json_object_get(origin, "settings"));
 }

@@ -145,7 +145,8 @@ static int package_follow(const struct conf *conf, const json_t *entry)
 		heard_ns = result == SILENT ? heard_ns : now_ns;
 		placed_ns = placed || !status ? now_ns : placed_ns;
 		if (now_ns > placed_ns + NOWHERE_NS)
-			return cmd_error("package %s no longer runs; see cmwhy %s", name, name);
+			return cmd_error("package %s no longer runs; see tocsin why %s", name,
+					 name);
 		if (now_ns > heard_ns + SILENCE_NS)
 			return cmd_error("the node of package %s does not answer", name);
 	} while (!interrupted && cmd_wait_more(&wait, "waiting for package %s to run", name));
@@ -188,7 +189,7 @@ static void package_take_back(const struct conf *failed, const struct conf *form
 	json_object_foreach(places, node, state)
 		if (!place_take_back(failed, former, entry, node))
 			cmd_error("package %s may have the added parts on %s until it halts there; "
-				  "see cmviewcl -v -p %s", name, node, name);
+				  "see tocsin status -v %s", name, node, name);
 	/* It has moved, and the added parts have failed its start. */
 	if (status && !json_object_size(places))
 		cmd_revive(name, false);
@@ -222,7 +223,8 @@ static int take_back(const struct cmd_conf *run, const json_t *plan, u64 former)
 	fflush(stdout);
 	if (!code)
 		return cmd_error("the change was taken back");
-	return cmd_error("the change is still installed; to go back%s, run cmapplyconf --undo %llu",
+	return cmd_error("the change is still installed; to go back%s, run tocsin undo "
+			 "--no-restart %llu",
 			 is_installed(generation) ? "" : ", also on the changes made since",
 			 (unsigned long long)former);
 }
@@ -242,5 +244,6 @@ int cmd_now_carry_out(const struct cmd_conf *run, json_t *plan, u64 former)
 	if (run->installed)
 		return take_back(run, plan, former);
 	return cmd_error("an earlier command has added these parts, so they stay configured for "
-			 "the next start; to take the last change back, run cmapplyconf --undo");
+			 "the next start; to take the last change back, run tocsin undo "
+			 "--no-restart");
 }

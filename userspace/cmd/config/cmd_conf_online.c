@@ -124,7 +124,7 @@ static bool place_check(const struct cmd_conf *run, const json_t *status, struct
 	if (!answer)
 		why = "the node does not answer";
 	else if (base_json_is(answer, "state", "down"))
-		why = "the package is starting, halting or has failed; see cmviewcl";
+		why = "the package is starting, halting or has failed; see tocsin status";
 	else if (base_json_is(answer, "state", "refused") || base_json_is(answer, "state", "stuck"))
 		why = base_json_text(answer, "message");
 	else
@@ -174,7 +174,7 @@ static int plan_print(const struct cmd_conf *run, const json_t *plan, const json
 		cmd_error("%s", json_string_value(each));
 	if (json_array_size(faults))
 		return cmd_error("nothing was changed: this cannot be done online; %s", run->named ?
-				 "cmrestartpkg puts all changes into effect" :
+				 "tocsin restart puts all changes into effect" :
 				 "leave out --now, or give --restart instead");
 	json_array_foreach(plan, i, each)
 		json_object_foreach(json_object_get(each, "from"), node, digest)

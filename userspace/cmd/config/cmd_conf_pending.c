@@ -153,7 +153,7 @@ int cmd_pending_finish(struct cmd_conf *run, const json_t *names)
 	if (!count || (run->preview && !run->restart))
 		return CMD_OK;
 	if (!run->restart) {
-		printf("to put the change into effect, run cmrestartpkg ");
+		printf("to put the change into effect, run tocsin restart ");
 		words_print(names, " ");
 		putchar('\n');
 		cmd_online_advise(run, names);
@@ -167,5 +167,5 @@ int cmd_pending_finish(struct cmd_conf *run, const json_t *names)
 	if (!run->installed)
 		return CMD_FAILED;
 	return cmd_error("the configuration is installed, but a restart has failed%s",
-			 run->undo ? "" : "; to go back, run cmapplyconf --undo --restart");
+			 run->undo ? "" : "; to go back, run tocsin undo");
 }

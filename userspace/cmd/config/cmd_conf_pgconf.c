@@ -85,7 +85,7 @@ void cmd_conf_pgconf_undo_warn(const struct cmd_conf *run, json_t *origins)
 	if (json_object_get(json_array_get(origins, 0), "settings"))
 		cmd_error("warning: the last change was made with cmpgconf, and --undo reverts an "
 			  "earlier one. To revert a setting of PostgreSQL, give cmpgconf the old "
-			  "value from cmgetconf --history");
+			  "value from tocsin undo --list");
 }
 
 int cmd_conf_pgconf_save(const struct conf *conf, const char *directory)

@@ -50,7 +50,7 @@ static int files_walk(const char *directory, int (*visit)(const char *path, void
 	int count = scandir(directory, &entries, is_visible, versionsort), code = CMD_OK;
 
 	if (count < 0)
-		return cmd_error("%s: %s; name a directory that cmgetconf --save has written",
+		return cmd_error("%s: %s; name a directory that tocsin save has written",
 				 directory, strerror(errno));
 	for (int i = 0; i < count; i++) {
 		code = code ?: visit(below(directory, entries[i]->d_name, path), arg);

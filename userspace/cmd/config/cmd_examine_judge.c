@@ -176,8 +176,10 @@ static void judge_quorum_server(const struct examination *exam, const char *node
 	const json_t *server = json_object_get(cluster, "quorum_server");
 
 	if (view_is(server, "status", "down") && *base_json_text(server, "why"))
-		examine_found(exam, node, "it cannot use the quorum server: %s\nno tie is broken\n"
-			      "follow the remedy that cmviewcl -v gives", view_text(server, "why"));
+		examine_found(exam, node, "it cannot use the quorum server: %s\n"
+			      "no tie is broken\n"
+			      "follow the remedy that tocsin status -v gives",
+			      view_text(server, "why"));
 }
 
 static bool has_groups(const struct conf *conf)
@@ -273,7 +275,7 @@ static void judge_files(const struct examination *exam)
 		judge_package_files(exam, exam->conf->package[i].name, nodes, count);
 	for (size_t i = 0; i < count; i++)
 		drift_add(exam, nodes[i].name, "what uses the file works differently after a "
-			  "failover; if that is intended, run cmsync --forget",
+			  "failover; if that is intended, run tocsin copy --forget",
 			  status_drift_synced(nodes, count, i));
 }
 

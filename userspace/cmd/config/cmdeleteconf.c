@@ -40,8 +40,8 @@ static int node_call(const char *node, const char *op, const char *id, json_t **
 /* cmhaltcl works only on a member. */
 static int refuse_running(const char *node)
 {
-	return cmd_error("cmcld runs on node %s; run %s %s first", node,
-			 cluster_is_member(node) ? "cmhaltcl on" : "cmhaltnode", node);
+	return cmd_error("cmcld runs on node %s; run tocsin stop %s%s first", node,
+			 cluster_is_member(node) ? "--cluster on " : "", node);
 }
 
 /* Adds the node to @holders if it still has the configuration. This node comes last. */

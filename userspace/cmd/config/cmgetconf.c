@@ -93,7 +93,7 @@ static int get(const struct options *options)
 	if (code)
 		return code;
 	if (!conf)
-		return cmd_error("no cluster is configured on this node; see cmapplyconf");
+		return cmd_error("no cluster is configured on this node; see tocsin help deploy");
 	if (options->cluster && strcmp(options->cluster, conf->cluster.name))
 		code = cmd_error("this node is in cluster %s, not in %s", conf->cluster.name,
 				 options->cluster);

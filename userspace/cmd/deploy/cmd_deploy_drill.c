@@ -53,7 +53,7 @@ int deploy_drills_offer(const struct cmd_hosts *hosts, deploy_run_fn *run)
 	while (wanted && done < count && !drill_run(host[done], other, run))
 		done++;
 	for (unsigned int i = done; i < count; i++)
-		printf("on %s, run cmdrill --fence %s\n",
+		printf("on %s, run tocsin drill --fence %s\n",
 		       cmd_host_is_local(host[i]) ? other : base_host_name(), host[i]->name);
 	return wanted && done < count ? CMD_FAILED : CMD_OK;
 }

@@ -187,7 +187,7 @@ void survey_file_print(FILE *out, const struct survey *survey, const struct surv
 	size_t i;
 
 	fprintf(out, "# Written by cmquerycl; tocsin-cluster(5) explains all keywords.\n"
-		"# Check with cmcheckconf -C FILE, install with cmapplyconf -C FILE.\n"
+		"# Check with tocsin check FILE, install with tocsin apply FILE.\n"
 		"CLUSTER_NAME            %s\n", view_text(report, "name"));
 	print_server(out, json_object_get(report, "quorum_server"));
 	print_setting(out, "QS_SMART_QUORUM", !smart_quorum, smart_quorum ? "on" : "off");

@@ -245,17 +245,19 @@ static int deploy_cluster(struct deploy *deploy)
 	if ((!deploy->key[0] && make_key(deploy)) ||
 	    on_all(deploy, "preparing", deploy_node_prepare, deploy_server_prepare) ||
 	    (deploy->saved ? run(restore) : run_query(deploy) || run(check) || run(apply)))
-		return cmd_error("no cluster was made; correct the cause and run cmdeploycl again");
+		return cmd_error("no cluster was made; correct the cause and run the command "
+				 "again");
 	if (!deploy->saved && run(start))
 		return cmd_error("the cluster is configured but did not start; correct the cause "
-				 "and run cmruncl");
+				 "and run tocsin start --cluster");
 	if (!deploy->no_page)
 		page_open(deploy, NULL);
 	if (deploy->saved)
 		printf("cluster %s is restored. It does not know whether the original runs its "
-		       "packages; when that is off for good, run cmruncl\n", deploy->hosts.cluster);
+		       "packages; when that is off for good, run tocsin start --cluster\n",
+		       deploy->hosts.cluster);
 	else
-		printf("cluster %s is running; cmviewcl shows it\n", deploy->hosts.cluster);
+		printf("cluster %s is running; tocsin status shows it\n", deploy->hosts.cluster);
 	return deploy->saved ? CMD_OK : deploy_drills_offer(&deploy->hosts, run);
 }
 
@@ -318,7 +320,7 @@ static int hosts_fill(struct deploy *deploy, const struct conf *conf)
 
 	deploy->replace = node;
 	if (!node && deploy->form != ADD)
-		return cmd_error("node '%s' is not configured; cmviewcl names the nodes",
+		return cmd_error("node '%s' is not configured; tocsin status names the nodes",
 				 named->name);
 	for (u16 i = 0; i < conf->cluster.node_count; i++) {
 		struct cmd_host other = { 0 };
@@ -367,7 +369,7 @@ static int node_join(struct deploy *deploy, const struct conf *conf)
 				 name);
 	if (setup_is_in_use())
 		page_open(deploy, name);
-	printf("node %s is %s; cmviewcl shows it\n", name,
+	printf("node %s is %s; tocsin status shows it\n", name,
 	       deploy->form == ADD ? "a member" : "replaced");
 	return CMD_OK;
 }
@@ -414,7 +416,7 @@ static int restore_cluster(struct deploy *deploy)
 
 	if (!access(CMD_ETC "/cmclconfig", F_OK))
 		return cmd_error("this node is in a cluster already; to give that the saved "
-				 "configuration, run cmapplyconf --restore %s", deploy->saved);
+				 "configuration, run tocsin apply --no-restart %s", deploy->saved);
 	base_str_print(path, sizeof(path), "%s/%s", deploy->saved, CMD_SAVED_CLUSTER);
 	if (cmd_conf_read(&saved) || saved_hosts_fill(deploy, saved.conf) ||
 	    scripts_read(deploy, deploy->saved))

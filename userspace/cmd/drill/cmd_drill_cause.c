@@ -341,7 +341,7 @@ static const struct fault {
 	bool final;
 } faults[] = {
 	{ "disturbed",
-	  "The drill has not ordered this. Read cmwhy and cmviewcl -v, and repeat the "
+	  "The drill has not ordered this. Read tocsin why and tocsin status -v, and repeat the "
 	  "drill when the cluster is healthy.",
 	  true },
 	{ "leftover", "Remove it now, and let nothing but the package create it.", true },
@@ -350,8 +350,8 @@ static const struct fault {
 	  "process.",
 	  true },
 	{ "no_client",
-	  "Nothing was interrupted. Install the client, and the files that it needs, on that "
-	  "node. cmsync copies files to all nodes.",
+	  "Nothing was interrupted. Install the client, and the files that it needs, on that node. "
+	  "tocsin copy copies files to all nodes.",
 	  true },
 	{ "data_commands",
 	  "Nothing was interrupted. Try both commands by hand, on the node that runs cmdrill. "
@@ -365,8 +365,8 @@ static const struct fault {
 	{ "boot", "Read the node's console, and see not-joining.rst.", true },
 	{ "refused", "Remove that obstacle, or take the node out of the package's list.", true },
 	{ "migration", "Repair that. The package's log on both nodes says more.", true },
-	{ "halt", "Repair the stop (see halt-aborted.rst), and run cmdrill --restore.", true },
-	{ "check", "Repair that on the node, until cmcheckconf accepts it.", false },
+	{ "halt", "Repair the stop (see halt-aborted.rst), and run tocsin drill --restore.", true },
+	{ "check", "Repair that on the node, until tocsin check accepts it.", false },
 	{ NULL, "Repair that. The package's log and the journal on that node say more.", false },
 };
 

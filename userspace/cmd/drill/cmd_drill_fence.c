@@ -127,8 +127,8 @@ int drill_fence_plan(struct drill_fence *fence)
 	if (fence->outlet)
 		add(drill->notes, "With --outlet, a wrong FENCE_PARAM switches another machine "
 		    "off.");
-	add(drill->notes, "If the drill is killed, switch %s on, and run cmrunnode --bring-back %s",
-	    drill->name, drill->name);
+	add(drill->notes, "If the drill is killed, switch %s on, and run tocsin start --bring-back "
+	    "%s", drill->name, drill->name);
 	return CMD_OK;
 }
 
@@ -154,7 +154,8 @@ static void halt(struct drill_fence *fence)
 		return;
 	}
 	drill_fail(drill, "refused", name, "%s", drill->error);
-	drill_fence_remedy(fence, "Repeat the drill when cmhaltnode -t %s has no objection.", name);
+	drill_fence_remedy(fence, "Repeat the drill when tocsin stop -t %s has no objection.",
+			   name);
 }
 
 static void rejoin(struct drill_fence *fence)
@@ -211,10 +212,10 @@ int drill_fence_run(struct drill_fence *fence)
 	}
 	if (fence->dark)
 		add(unrestored, "%s may be off. Switch it on by hand, and after its boot run "
-		    "cmrunnode --bring-back %s", name, name);
+		    "tocsin start --bring-back %s", name, name);
 	else if (!view_is(drill->step, "result", "passed"))
-		add(unrestored, "%s or its packages. After the repair, run cmrunnode --bring-back "
-		    "%s", name, name);
+		add(unrestored, "%s or its packages. After the repair, run tocsin start "
+		    "--bring-back %s", name, name);
 	drill_fence_report(drill, stop ? view_text(stop, "result") : "passed", unrestored);
 	return fflush(stdout) || stop ? CMD_FAILED : CMD_OK;
 }

@@ -147,7 +147,7 @@ bool drill_machine_halt(struct drill_fence *fence)
 			continue;
 		drill_fail(drill, "halt", name, "%s does not leave the cluster: %s", name,
 			   drill->error);
-		return drill_fence_remedy(fence, "See cmviewcl -v.");
+		return drill_fence_remedy(fence, "See tocsin status -v.");
 	}
 	return true;
 }

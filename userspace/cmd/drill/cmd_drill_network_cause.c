@@ -102,8 +102,8 @@ bool drill_network_deaf(const struct drill_case *c)
 		      "address.", c->node, socket, drill_fact(c->seen, "socket", socket));
 	else
 		return false;
-	remedy(c, "Let the service listen on the package's address, or on all addresses. Copy "
-	       "that setting to all nodes with cmsync, and restart the package.");
+	remedy(c, "Let the service listen on the package's address, or on all addresses. Copy that "
+	       "setting to all nodes with tocsin copy, and restart the package.");
 	return true;
 }
 

@@ -312,7 +312,7 @@ static int steps_add(struct drill *drill)
 	step_add(drill, "check", drill->home);
 	standby = moves_add(drill);
 	if (!standby)
-		return cmd_error("no other node may run %s; see cmviewcl -v -p %s", drill->name,
+		return cmd_error("no other node may run %s; see tocsin status -v %s", drill->name,
 				 drill->name);
 	kills_add(drill, drill->package, drill->home, false);
 	kills_add(drill, replicas, drill->home, false);
@@ -344,15 +344,15 @@ int drill_plan(struct drill *drill)
 	drill->first = json_incref(drill->status);
 	drill->home = drill_owner(drill, drill->name);
 	if (!*drill->home)
-		return cmd_error("%s does not run; see cmwhy %s", drill->name, drill->name);
+		return cmd_error("%s does not run; see tocsin why %s", drill->name, drill->name);
 	if (!base_json_flag(view_find(drill_package(drill, drill->name), "nodes", drill->home),
 			    "switching"))
-		return cmd_error("%s could not return to %s; run cmmodpkg -e -n %s %s", drill->name,
-				 drill->home, drill->home, drill->name);
+		return cmd_error("%s could not return to %s; run tocsin start --enable %s %s",
+				 drill->name, drill->home, drill->name, drill->home);
 	if (drill_migrates(drill) &&
 	    base_json_flag(drill_package(drill, drill->name), "changed_since_start"))
 		return cmd_error("%s has changed since its start, so its guest cannot migrate; run "
-				 "cmrestartpkg %s", drill->name, drill->name);
+				 "tocsin restart %s", drill->name, drill->name);
 	if (drill_migrates(drill))
 		note(drill, "A move migrates the guest, and only pauses it. A kill or reset cuts "
 		     "its power.");

@@ -35,7 +35,7 @@ static u64 timeout_ns(const struct drill_fence *fence)
 static bool disturbed(struct drill_fence *fence, const char *what)
 {
 	drill_fail(fence->drill, "disturbed", fence->node->name, "%s %s", fence->node->name, what);
-	return drill_fence_remedy(fence, "See cmviewcl -v, and repeat the drill.");
+	return drill_fence_remedy(fence, "See tocsin status -v, and repeat the drill.");
 }
 
 /* ---- which machine do the devices watch? ---- */
@@ -92,7 +92,7 @@ static void mistaken_fail(struct drill_fence *fence, const struct conf_node *oth
 		   "off. So that device would switch %s off in place of %s", name,
 		   drill_device_name(fence, other, device), other->name, name, other->name);
 	drill_fence_remedy(fence, "The FENCE_PARAM lines of %s and %s may be swapped. Correct them "
-			   "with cmapplyconf --edit.", name, other->name);
+			   "with tocsin edit.", name, other->name);
 }
 
 void drill_power_identify(struct drill_fence *fence)
@@ -205,8 +205,8 @@ static void off_watch(struct drill_fence *fence, u8 device, struct pulse *pulse)
 		drill_fail(drill, "wrong_machine", name, "%s was lost when %s was to switch %s off",
 			   lost, drill_device_name(fence, fence->node, device), name);
 		drill_fence_remedy(fence, "Check the power cables, and the FENCE_PARAM lines of "
-				   "%s. If %s does not join again, run cmrunnode %s.", name, lost,
-				   lost);
+				   "%s. If %s does not join again, run tocsin start %s.", name,
+				   lost, lost);
 	} else if (!base_json_find(json_object_get(reply, "devices"), "state", "off")) {
 		drill_fail(drill, "device", name, "%s does not switch %s off: %s",
 			   drill_device_name(fence, fence->node, device), name,

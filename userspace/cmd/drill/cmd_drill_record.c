@@ -39,7 +39,8 @@ static int node_ask(struct drill *drill, struct remote_node *node, bool lead)
 	if (!rolling)
 		return remote_complain(node);
 	if (base_json_flag(rolling, "leads"))
-		return cmd_error("a rolling run is under way on %s; see cmdo --status", node->name);
+		return cmd_error("a rolling run is under way on %s; see tocsin patch --status",
+				 node->name);
 	if (self)
 		drill->digest = base_json_text_copy(answer, "digest");
 	if (base_json_int(last, "serial") > base_json_int(drill->last, "serial")) {

@@ -232,7 +232,7 @@ void drill_report(const struct drill *drill, const char *result, json_t *unresto
 	if (!json_array_size(unrestored))
 		printf("Places, switches and counters are put back.\n");
 	else if (json_array_size(drill->steps))
-		printf("After the repair, run cmdrill --restore %s\n", drill->name);
+		printf("After the repair, run tocsin drill --restore %s\n", drill->name);
 }
 
 void drill_fence_report(const struct drill *drill, const char *result, json_t *unrestored)

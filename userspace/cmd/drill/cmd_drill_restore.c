@@ -241,7 +241,7 @@ static void differences_add(const struct drill *drill, const char *name, json_t 
 
 	if (taboo(drill, package)) {
 		json_array_append_new(list, utf8_sprintf("%s was left as it is, because %s; see "
-							 "cmwhy %s",
+							 "tocsin why %s",
 							 name, taboo(drill, package), name));
 		return;
 	}

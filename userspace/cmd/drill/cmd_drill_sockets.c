@@ -47,7 +47,7 @@ static void reach_judge(const struct drill_usage *usage, const json_t *facts)
 			     "port at the package's address.", port,
 			     drill_fact(facts, "socket", port)),
 		  "remedy", "Let the service listen on the package's address, or on all addresses. "
-		  "Copy that setting with cmsync, and restart %s.", usage->package);
+		  "Copy that setting with tocsin copy, and restart %s.", usage->package);
 }
 
 /* A port for the service's peers looks the same as one for its clients. */

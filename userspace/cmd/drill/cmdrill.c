@@ -337,10 +337,10 @@ static int supervise(struct wish *wish)
 	}
 	if (WIFSIGNALED(status) && wish->fence->drill)
 		return cmd_error("the drill was ended by signal %d; if %s is off, switch it on. "
-				 "Then run cmrunnode --bring-back %s", WTERMSIG(status),
+				 "Then run tocsin start --bring-back %s", WTERMSIG(status),
 				 wish->drill->name, wish->drill->name);
 	if (WIFSIGNALED(status))
-		return cmd_error("the drill was ended by signal %d; run cmdrill --restore %s",
+		return cmd_error("the drill was ended by signal %d; run tocsin drill --restore %s",
 				 WTERMSIG(status), wish->drill->name);
 	return WEXITSTATUS(status);
 }
@@ -423,8 +423,8 @@ int cmdrill_main(int argc, char **argv)
 	if (wish.restore)
 		return restore(&wish, json_object_get(drill.last, "undo"));
 	if (json_object_get(drill.last, "undo"))
-		cmd_error("warning: the last drill has not put %s back; cmdrill --restore %s does",
-			  drill.name, drill.name);
+		cmd_error("warning: the last drill has not put %s back; tocsin drill --restore %s "
+			  "does", drill.name, drill.name);
 	if (drill_plan(&drill))
 		return CMD_FAILED;
 	drill_plan_print(&drill);

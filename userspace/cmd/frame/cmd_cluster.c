@@ -41,7 +41,8 @@ static int explain(const char *who, int error, json_t *reply)
 	if (is_down(error, reply) && !strcmp(who, "cmcld"))
 		return cmd_error("cmcld does not run on this node. If it is restarting, which "
 				 "takes seconds (systemctl status tocsin-cmcld), try again; "
-				 "otherwise start it with cmrunnode, or the cluster with cmruncl");
+				 "otherwise start it with tocsin start %s, or the cluster with "
+				 "tocsin start --cluster", cluster_self());
 	if (error == -ENOENT || error == -ECONNREFUSED)
 		return cmd_error("%s does not answer on this node; run systemctl start "
 				 "tocsin-%s%s", who, who,

@@ -15,8 +15,8 @@ struct conf *cmd_conf_load(const char *path)
 	int err = installed_conf_load(path, &conf, &reason);
 
 	if (err == -ENOENT)
-		cmd_error("%s does not exist: this node is not in a cluster; cmapplyconf creates "
-			  "one. If it was reinstalled, run on another node: cmrunnode %s", path,
+		cmd_error("%s does not exist: this node is not in a cluster; tocsin deploy creates "
+			  "one. If it was reinstalled, run on another node: tocsin start %s", path,
 			  base_host_name());
 	else if (err == -EACCES)
 		cmd_error("%s: only root may read it", path);

@@ -12,10 +12,10 @@
 #include <installed/installed_conf.h>
 
 #define HALT	"\nInterrupted; a halt that has begun goes on. If the halt fails, no node is\n" \
-		"reset, and the package is down until a stop succeeds; see cmviewcl -v.\n"
-#define BOTH	HALT "A live migration goes on, too; cmhaltpkg would shut its guest down.\n"
-#define MIGRATION "\nInterrupted; a live migration that has begun goes on. cmviewcl -v shows\n" \
-		"its progress and its result.\n"
+		"reset, and the package is down until a stop succeeds; see tocsin status -v.\n"
+#define BOTH	HALT "A live migration goes on, too; tocsin stop would shut its guest down.\n"
+#define MIGRATION "\nInterrupted; a live migration that has begun goes on. tocsin status -v\n" \
+		"shows its progress and its result.\n"
 
 static const char *volatile warning;
 

@@ -13,8 +13,8 @@ static void auto_run_warn(const json_t *package)
 
 	if (json_is_false(json_object_get(package, "auto_run")) &&
 	    !json_is_true(json_object_get(package, "maintenance")))
-		cmd_note("warning: %s would not %s, because AUTO_RUN is disabled; run "
-			 "cmmodpkg -e %s", name, view_is_multi_node(package) ||
+		cmd_note("warning: %s would not %s, because AUTO_RUN is disabled; run tocsin start "
+			 "--enable %s", name, view_is_multi_node(package) ||
 			 json_array_size(json_object_get(package, "nodes")) < 2 ?
 			 "start again by itself" : "fail over", name);
 }

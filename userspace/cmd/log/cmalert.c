@@ -173,7 +173,7 @@ static int run(bool testing, const char *node, const char *package)
 	if (code)
 		return code;
 	if (!conf)
-		return cmd_error("no cluster is configured on this node; see cmapplyconf");
+		return cmd_error("no cluster is configured on this node; see tocsin help deploy");
 	settings = alert_settings(conf);
 	if (alert_is_wanted(settings))
 		code = testing ? test_nodes(conf, settings, node, package) : show(settings);

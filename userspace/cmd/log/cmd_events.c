@@ -38,7 +38,7 @@ static int all_answer(const json_t *wanted, const json_t *nodes)
 			if (json_equal(json_object_get(node, "name"), name))
 				break;
 		if (k == json_array_size(nodes))
-			return cmd_error("node %s is not configured; cmviewcl names the nodes",
+			return cmd_error("node %s is not configured; tocsin status names the nodes",
 					 json_string_value(name));
 	}
 	return CMD_OK;

@@ -73,8 +73,8 @@ static int round_show(json_t *args, json_t *missing, bool follow, bool json)
 	}
 	answered = nodes_tell(nodes, missing, first);
 	if (answered && !follow && !json_array_size(lines))
-		cmd_note("nothing that %s has printed was found; cmwhy %s says what happened to it",
-			 base_json_text(args, "package"), base_json_text(args, "package"));
+		cmd_note("nothing that %s has printed was found; tocsin why %s says what happened "
+			 "to it", base_json_text(args, "package"), base_json_text(args, "package"));
 	cmd_events_go_on(args, nodes);
 	return fflush(stdout) || !(answered || follow) ? CMD_FAILED : CMD_OK;
 }

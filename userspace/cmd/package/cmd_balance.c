@@ -80,8 +80,8 @@ static int reader_print(const struct conf *conf, const char *name)
 		return cmd_error("--read-only-of: the cluster has no package of replicas %.60s "
 				 "with a primary package; apply both first", name);
 	if (!checks)
-		return cmd_error("--read-only-of needs the checks of %s; first run: cmmakepkg -n "
-				 "%.32s-checks --checks-of %s | cmapplyconf -P -", name, name,
+		return cmd_error("--read-only-of needs the checks of %s; first run: tocsin make "
+				 "%.32s-checks --checks-of %s | tocsin apply -", name, name,
 				 name);
 	base_str_print(text, sizeof(text),
 		       "\nprefer_away_from        %s\n"

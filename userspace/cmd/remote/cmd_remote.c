@@ -29,8 +29,8 @@ int remote_find(struct remote *remote, const char *name, struct remote_node **no
 	const struct conf_node *found = conf_node_by_name(remote->conf, name);
 
 	if (!found)
-		return cmd_error("%s is not a node of cluster %s; cmviewcl names the nodes", name,
-				 remote->conf->cluster.name);
+		return cmd_error("%s is not a node of cluster %s; tocsin status names the nodes",
+				 name, remote->conf->cluster.name);
 	*node = &remote->node[found - remote->conf->cluster.node];
 	return CMD_OK;
 }

@@ -73,9 +73,9 @@ static int stop(struct rolling *rolling)
 			"the step \"%s\" has failed", rolling_step_text(rolling)));
 	if (rolling->lock_fd >= 0)
 		rolling_save(rolling);
-	return cmd_error("the run has stopped at %s, while %s. Fix the cause, and run cmdo "
-			 "--continue; or give it up with cmdo --abort", rolling_current(rolling),
-			 rolling_step_text(rolling));
+	return cmd_error("the run has stopped at %s, while %s. Fix the cause, and run tocsin patch "
+			 "--continue; or give it up with tocsin patch --abort",
+			 rolling_current(rolling), rolling_step_text(rolling));
 }
 
 static int lead(struct rolling *rolling)
@@ -140,8 +140,9 @@ static int begin(struct rolling *rolling, const struct rolling_options *options)
 	json_int_t serial = base_json_int(rolling->record, "serial");
 
 	if (rolling_current(rolling))
-		return cmd_error("a rolling run is unfinished at %s; run cmdo --continue, or give "
-				 "it up with cmdo --abort", rolling_current(rolling));
+		return cmd_error("a rolling run is unfinished at %s; run tocsin patch --continue, "
+				 "or give it up with tocsin patch --abort",
+				 rolling_current(rolling));
 	json_decref(rolling->record);
 	rolling->record = utf8_pack("{s:I,s:[],s:[]}", "serial", serial, "done", "todo");
 	options_take(rolling->record, options);
@@ -166,12 +167,12 @@ static int status_print(const struct rolling *rolling)
 		printf("The last rolling run %s.\n",
 		       base_json_flag(rolling->record, "aborted") ? "was given up" : "is complete");
 	else if (*failed_on)
-		printf("The rolling run has stopped at a failure; run cmdo --continue.\n"
+		printf("The rolling run has stopped at a failure; run tocsin patch --continue.\n"
 		       "The cause is in the output of cmdo on %s, or there in journalctl -u "
 		       "tocsin-rolling.\n", failed_on);
 	else
 		printf("The rolling run is unfinished, and no node that answers leads it; run "
-		       "cmdo --continue.\n");
+		       "tocsin patch --continue.\n");
 	if (node || !rolling->leader)
 		names_print("Done:", json_object_get(rolling->record, "done"), 0);
 	if (node)
@@ -188,7 +189,7 @@ static int give_up(struct rolling *rolling)
 	const char *node = rolling_current(rolling);
 
 	if (turn && !base_json_flag(turn, "standby"))
-		printf("%s stays as it is. To give it its packages again, run cmrunnode "
+		printf("%s stays as it is. To give it its packages again, run tocsin start "
 		       "--bring-back %s\n", node, node);
 	json_object_set_new(rolling->record, "aborted", json_true());
 	return finish(rolling);

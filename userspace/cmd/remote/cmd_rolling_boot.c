@@ -51,8 +51,8 @@ static int hand_over(struct rolling *rolling)
 		    base_json_int(rolling->record, "serial"))
 			continue;
 		cmd_progress_end();
-		printf("%s leads the rest of the run, and reboots this node now. cmdo --status "
-		       "shows the result.\n", heir->name);
+		printf("%s leads the rest of the run, and reboots this node now. tocsin patch "
+		       "--status shows the result.\n", heir->name);
 		return ROLLING_HANDED_OVER;
 	}
 	return cmd_error("%s was not seen to take the run over; see journalctl -u tocsin-rolling "

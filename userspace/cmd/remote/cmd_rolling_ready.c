@@ -23,7 +23,7 @@ json_t *rolling_status(void)
 	if (member)
 		cluster_remote_call(member, "status", NULL, &status);
 	else
-		cmd_error("no node answers as a member of a running cluster; see cmviewcl");
+		cmd_error("no node answers as a member of a running cluster; see tocsin status");
 	return status;
 }
 
@@ -74,7 +74,7 @@ int rolling_check(json_t *record, const json_t *status, const char *name)
 	const json_t *node = base_json_named(json_object_get(status, "nodes"), name);
 
 	if (!base_json_is(node, "status", "up"))
-		return cmd_error("%s is not a member; run cmrunnode %s, or give a new run the "
+		return cmd_error("%s is not a member; run tocsin start %s, or give a new run the "
 				 "other nodes with -n", name, name);
 	if (base_json_flag(record, "reboot") &&
 	    (quorum_check(status, name) || rolling_kernel_check(record, name)))
@@ -248,7 +248,7 @@ int rolling_ready_await(struct rolling *rolling, const json_t *turn)
 			own = cmd_wait_begin(wait_s * BASE_NS_PER_S);
 		if (cmd_wait_elapsed_ns(&all) > all.limit_ns ||
 		    !cmd_wait_more(&own, "waiting: %s", json_string_value(lack)))
-			return cmd_error("%s; see cmviewcl -v", json_string_value(lack));
+			return cmd_error("%s; see tocsin status -v", json_string_value(lack));
 		if (now_ns - noted_ns < NOTE_NS || json_equal(lack, noted))
 			continue;
 		wait_note(rolling, lack);

@@ -96,8 +96,8 @@ int rolling_open(struct rolling *rolling, bool lead)
 		}
 	}
 	if (lead && rolling->leader)
-		return cmd_error("another cmdo on %s leads a rolling run; see cmdo --status",
-				 rolling->leader);
+		return cmd_error("another cmdo on %s leads a rolling run; see tocsin patch "
+				 "--status", rolling->leader);
 	return code;
 }
 

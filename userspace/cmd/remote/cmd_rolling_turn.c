@@ -166,7 +166,8 @@ static int all_stay(const json_t *turn, const char *node)
 	json_object_foreach(json_object_get(turn, "packages"), name, before)
 		if (base_json_is(before, "node", node) &&
 		    has_strayed(before, base_json_named(json_object_get(status, "packages"), name)))
-			return cmd_error("%s has not stayed on %s; see cmwhy %s", name, node, name);
+			return cmd_error("%s has not stayed on %s; see tocsin why %s", name, node,
+					 name);
 	return status ? CMD_OK : CMD_FAILED;
 }
 

@@ -96,7 +96,7 @@ static int fail(struct rolling *rolling, const char *name, const char *node)
 {
 	json_object_set_new(rolling->record, "why",
 			    utf8_sprintf("%s has not stayed up on %s", name, node));
-	return cmd_error("%s; see cmwhy %s", base_json_text(rolling->record, "why"), name);
+	return cmd_error("%s; see tocsin why %s", base_json_text(rolling->record, "why"), name);
 }
 
 /* @before: the run when the turn began */
@@ -143,8 +143,8 @@ static int switches_look(struct rolling *rolling, const json_t *before, const js
 		    !is_patched(rolling, place))
 			continue;
 		fail(rolling, name, place);
-		return cmd_error("when %s is repaired, run cmmodpkg -e -n %s %s", place, place,
-				 name);
+		return cmd_error("when %s is repaired, run tocsin start --enable %s %s", place,
+				 name, place);
 	}
 	return CMD_OK;
 }
@@ -185,7 +185,8 @@ int rolling_watch(struct rolling *rolling, const json_t *turn)
 				return CMD_FAILED;
 		}
 		if (watch.quiet.began_ns - all.began_ns > all.limit_ns)
-			return cmd_error("a package is still starting or halting; see cmviewcl");
+			return cmd_error("a package is still starting or halting; see tocsin "
+					 "status");
 	} while (cmd_wait_more(&watch.quiet, "watching the packages that have moved for %llu s",
 			       (unsigned long long)(watch.quiet.limit_ns / BASE_NS_PER_S)));
 	return CMD_OK;

@@ -244,7 +244,7 @@ static int packages_add(struct sync *sync, const json_t *names)
 
 	json_array_foreach(names, i, name)
 		if (!conf_package_by_name(conf, json_string_value(name)))
-			return cmd_error("package %s is not configured; cmviewcl lists them",
+			return cmd_error("package %s is not configured; tocsin status lists them",
 					 json_string_value(name));
 	if (!json_array_size(names))
 		sync_monitors_add(conf, sync->paths);

@@ -70,8 +70,8 @@ int sync_record_change(struct remote_node *node, const char *path, bool add)
 	if (add && !covered)
 		fprintf(out, "%s\n", path);
 	if (fclose(out) || size > INSTALLED_SYNCED_MAX)
-		code = cmd_error("node %s: %s is full; shorten it with cmsync --forget", node->name,
-				 file);
+		code = cmd_error("node %s: %s is full; shorten it with tocsin copy --forget",
+				 node->name, file);
 	/* The lines are never repeated, so a list of the same length has the same ones. */
 	else if (size != strlen(old))
 		code = remote_write(node, file, new, 0600);

@@ -68,18 +68,18 @@ static int copy_check(const json_t *status, const char *name, const char *node)
 	if (!json_object_get(instance, "role"))
 		return cmd_error("%s has no replica on %s", name, node);
 	if (!view_is(view_find(status, "nodes", node), "status", "up"))
-		return cmd_error("%s is not in the cluster; run cmrunnode %s first", node, node);
+		return cmd_error("%s is not in the cluster; run tocsin start %s first", node, node);
 	if (copy_check_agent(name, node))
 		return CMD_FAILED;
 	if (!primary)
-		return cmd_error("%s has no running primary to copy from; see cmviewcl -v -p %s",
+		return cmd_error("%s has no running primary to copy from; see tocsin status -v %s",
 				 name, primary_package(status, name));
 	if (!strcmp(primary, node))
-		return cmd_error("%s is the primary of %s; to replace its data, run cmmovepkg %s "
+		return cmd_error("%s is the primary of %s; to replace its data, run tocsin move %s "
 				 "first", node, name, primary_package(status, name));
 	if (view_is(instance, "state", "halt_aborted"))
-		return cmd_error("the halt of %s on %s has failed; run cmhaltpkg -n %s %s first",
-				 name, node, node, name);
+		return cmd_error("the halt of %s on %s has failed; run tocsin stop %s %s first",
+				 name, node, name, node);
 	return CMD_OK;
 }
 
@@ -127,7 +127,8 @@ static int instance_start(const char *package, const char *node)
 				utf8_pack("{s:s, s:s}", "package", package, "node", node), NULL))
 		return CMD_FAILED;
 	if (!instance_runs(package, node))
-		return cmd_error("%s did not start on %s; see cmwhy %s", package, node, package);
+		return cmd_error("%s did not start on %s; see tocsin why %s", package, node,
+				 package);
 	return CMD_OK;
 }
 
@@ -150,8 +151,8 @@ int cmd_replica_copy(const char *package, const char *node, const char *how, boo
 		copy_request(package, node, NULL);
 		return CMD_FAILED;
 	}
-	printf("%s on %s will be copied from %s; watch it with cmviewcl -v -p %s\n", package, node,
-	       primary_node(status, package), package);
+	printf("%s on %s will be copied from %s; watch it with tocsin status -v %s\n", package,
+	       node, primary_node(status, package), package);
 	return CMD_OK;
 }
 
@@ -166,9 +167,9 @@ void cmd_replica_score_note(const char *package, const char *node)
 	if (!primary || !strcmp(primary, node))
 		return;
 	cmd_error("%s stays the primary%s, and the agent may replace this score. To switch over, "
-		  "run cmmovepkg -n %s %s", primary,
+		  "run tocsin move %s %s", primary,
 		  view_is(view_find(status, "packages", name), "failback_policy", "automatic") ?
-		  " unless failback_policy moves it" : "", node, name);
+		  " unless failback_policy moves it" : "", name, node);
 }
 
 static bool is_replicated(const json_t *package)

@@ -45,7 +45,7 @@ static int check_nodes(const json_t *effects)
 	json_array_foreach(effects, at, effect)
 		if (view_is(effect, "action", "restart") &&
 		    cmd_package_check(view_text(effect, "package"), view_text(effect, "to"),
-				      "cmrestartpkg -f restarts"))
+				      "tocsin restart -f restarts"))
 			code = CMD_FAILED;
 	return code;
 }
@@ -83,13 +83,14 @@ static int outcome_tell(const struct work *work, const json_t *status, const jso
 	const char *now = base_json_text_or(run, "node", node);
 
 	if (!is_placed(run) || view_is(run, "state", "halting"))
-		return cmd_error("%s is not running on %s: %s; see cmwhy %s", name, node,
+		return cmd_error("%s is not running on %s: %s; see tocsin why %s", name, node,
 				 view_text(run, "why"), name);
 	if (strcmp(now, node))
-		return cmd_error("%s is on %s now, not on %s; see cmwhy %s", name, now, node, name);
+		return cmd_error("%s is on %s now, not on %s; see tocsin why %s", name, now, node,
+				 name);
 	if (has_restarts(run))
-		return cmd_error("a service of %s has failed on %s after the restart; see cmwhy %s",
-				 name, node, name);
+		return cmd_error("a service of %s has failed on %s after the restart; see tocsin "
+				 "why %s", name, node, name);
 	if (work && work->how->verbose)
 		printf("%s was restarted on %s\n", name, node);
 	return CMD_OK;
@@ -134,7 +135,7 @@ static int catch_up(const json_t *before)
 			lost |= is_placed(was) &&
 				!is_placed(run_of(status, name, view_text(was, "name")));
 		if (lost || !cmd_wait_more(&wait, "waiting: %s", json_string_value(lack)))
-			return cmd_error("%s; see cmviewcl -v -p %s", json_string_value(lack),
+			return cmd_error("%s; see tocsin status -v %s", json_string_value(lack),
 					 name);
 	}
 }
@@ -233,7 +234,7 @@ static int restart_instances(const struct work *work, const json_t *package)
 		}
 	}
 	return any || work->how->revive ? CMD_OK :
-	       cmd_error("%s is not running; start it with cmrunpkg %s", name, name);
+	       cmd_error("%s is not running; start it with tocsin start %s", name, name);
 }
 
 static int restart_package(const struct work *work, const char *name)
@@ -245,9 +246,10 @@ static int restart_package(const struct work *work, const char *name)
 	if (work->how->revive && (!is_placed(package) || view_is(package, "state", "halting")))
 		return CMD_OK;
 	if (view_is(package, "state", "halted") && !base_json_flag(package, "auto_run"))
-		return cmd_error("%s is not running; start it with cmrunpkg %s", name, name);
+		return cmd_error("%s is not running; start it with tocsin start %s", name, name);
 	if (view_is(package, "state", "failed"))
-		return cmd_error("%s has failed, and is not running; see cmwhy %s", name, name);
+		return cmd_error("%s has failed, and is not running; see tocsin why %s", name,
+				 name);
 	return restart_on(work, name, work->how->node);
 }
 

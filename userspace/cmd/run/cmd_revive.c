@@ -104,8 +104,8 @@ static int start(const char *name, const char *node)
 		return CMD_FAILED;
 	run = node ? view_find(package, "instances", node) : package;
 	if (!view_is(run, "state", "running"))
-		return cmd_error("%s did not start: %s; see cmwhy %s", name, view_text(run, "why"),
-				 name);
+		return cmd_error("%s did not start: %s; see tocsin why %s", name,
+				 view_text(run, "why"), name);
 	printf("%s runs on %s\n", name, node ?: view_text(run, "node"));
 	return CMD_OK;
 }

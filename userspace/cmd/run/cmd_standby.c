@@ -19,7 +19,7 @@
 
 static int no_cluster(void)
 {
-	return cmd_error("no node is in a running cluster: cmruncl starts it");
+	return cmd_error("no node is in a running cluster: tocsin start --cluster starts it");
 }
 
 /* Says where its packages are.  Those that are down are named in any case. */
@@ -34,7 +34,8 @@ static void tell_places(const char *member, const char *node, bool verbose)
 		bool own = view_is(package, "left", node);
 
 		if (own && view_is(package, "state", "failed"))
-			cmd_error("warning: %s has failed, and is down; see cmwhy %s", name, name);
+			cmd_error("warning: %s has failed, and is down; see tocsin why %s", name,
+				  name);
 		/* One that came here from another node in standby names that one. */
 		else if (json_object_get(package, "left") &&
 			 view_is(package, "status", "start_wait"))

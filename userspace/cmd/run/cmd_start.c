@@ -203,8 +203,8 @@ static int package_start(const char *name, const char *node)
 	if (!package)
 		return cmd_error("%s is no package and no node; tocsin status has the names", name);
 	if (view_is(package, "state", "maintenance"))
-		return cmd_error("%s is in maintenance mode; run cmmodpkg -m off %s first, or "
-				 "start it in that mode with cmrunpkg", name, name);
+		return cmd_error("%s is in maintenance mode; run tocsin maintain --end %s first, "
+				 "or start it in that mode with cmrunpkg", name, name);
 	return view_is_multi_node(package) ? instances_start(status, package, node) :
 					     failover_start(package, node);
 }

@@ -72,8 +72,8 @@ static int check_abandon(const char *name, const char *node)
 	if (!answers)
 		return json_object_get(view_find(status, "nodes", node), "fence_devices") ?
 		       check_power(name, node) : CMD_OK;
-	return cmd_error("%s is not abandoned: node %s answers, and may still run it. Run "
-			 "cmrunnode %s, then cmhaltpkg %s; or power %s off first", name, node, node,
+	return cmd_error("%s is not abandoned: node %s answers, and may still run it. Run tocsin "
+			 "start %s, then tocsin stop %s; or power %s off first", name, node, node,
 			 name, node);
 }
 
@@ -106,7 +106,7 @@ static void failed_halts_tell(void)
 		if (view_is(package, "state", "halt_aborted") &&
 		    json_array_size(json_object_get(package, "dependencies")))
 			cmd_error("warning: %s could not be halted, and parts of it may still run: "
-				  "%s. Try again with cmhaltpkg %s", name,
+				  "%s. Try again with tocsin stop %s", name,
 				  view_text(package, "why"), name);
 	}
 }

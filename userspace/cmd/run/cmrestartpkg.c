@@ -37,8 +37,8 @@ static int service_await(const char *node, json_t *args, json_int_t restarts)
 		if (cluster_node_call(node, "service-state", json_incref(args), &now))
 			return cmd_error("service %s was not seen to come up on %s", name, node);
 		if (view_is(now, "state", "down") || base_json_int(now, "restarts") != restarts)
-			return cmd_error("service %s has failed on %s; see cmwhy %s", name, node,
-					 view_text(args, "package"));
+			return cmd_error("service %s has failed on %s; see tocsin why %s", name,
+					 node, view_text(args, "package"));
 		if (!view_is(now, "state", "up"))
 			up = cmd_wait_begin(CMD_WAIT_EXIT_NS);
 		if (!cmd_wait_more(&up, "service %s is %s on %s", name, view_text(now, "state"),
@@ -56,10 +56,10 @@ static int service_restart_on(const char *node, json_t *args, const struct cmd_r
 			      json_incref(args), &first))
 		return CMD_FAILED;
 	if (view_is(first, "state", "down"))
-		return cmd_error("service %s is not running on %s; run cmrestartpkg %s", name, node,
-				 package);
+		return cmd_error("service %s is not running on %s; run tocsin restart %s", name,
+				 node, package);
 	if (base_json_flag(view_find(status, "packages", package), "changed_since_start"))
-		cmd_error("warning: the changes of %s take effect only with cmrestartpkg %s",
+		cmd_error("warning: the changes of %s take effect only with tocsin restart %s",
 			  package, package);
 	if (!how->preview && service_await(node, args, base_json_int(first, "restarts")))
 		return CMD_FAILED;

@@ -71,7 +71,8 @@ static int refuse_silent(const char *silent, json_t *answering)
 			  "alone: %s", silent, json_string_value(refusal));
 	else
 		cmd_error("%s does not answer: nothing was started; repair it%s%s", silent,
-			  *options ? ", or name the others with -n: cmruncl -f" : "", options);
+			  *options ? ", or name the others with -n: tocsin start --cluster -f" :
+			  "", options);
 	json_decref(refusal);
 	return CMD_FAILED;
 }

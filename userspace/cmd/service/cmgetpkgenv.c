@@ -73,7 +73,8 @@ int cmgetpkgenv_main(int argc, char **argv)
 		return CMD_FAILED;
 	package = conf_package_by_name(conf, argv[optind]);
 	code = package ? environment_print(conf, package) :
-	       cmd_error("package %s is not configured; cmviewcl lists the packages", argv[optind]);
+	       cmd_error("package %s is not configured; tocsin status lists the packages",
+			 argv[optind]);
 	free(conf);
 	return code;
 }

@@ -87,8 +87,8 @@ static int package_check(const struct change *change, const struct conf_package 
 		return CMD_OK;
 	for (u8 i = 0; i < package->address_count; i++)
 		if (conf_address_same(&package->address[i].address, &change->note.address))
-			return cmd_error("%s is an ip_address of package %s; use cmrunpkg or "
-					 "cmhaltpkg", change->address_text, package->name);
+			return cmd_error("%s is an ip_address of package %s; use tocsin start or "
+					 "tocsin stop", change->address_text, package->name);
 	return CMD_OK;
 }
 
@@ -101,7 +101,7 @@ static int address_check(struct change *change)
 	if (code)
 		return code;
 	if (!conf)
-		return cmd_error("no cluster is configured on this node; see cmapplyconf");
+		return cmd_error("no cluster is configured on this node; see tocsin help deploy");
 	code = subnet_check(change, &conf->cluster);
 	for (u16 i = 0; i < conf->cluster.node_count && !code; i++)
 		code = node_check(change, &conf->cluster.node[i]);
@@ -131,7 +131,7 @@ static int address_add(const struct change *change)
 	err = relocatable_note_write(state_dir(), &change->note);
 	if (err)
 		return cmd_error("%s: %s%s", state_dir(), strerror(-err),
-				 err == -ENOENT ? "; start the node first: cmrunnode" : "");
+				 err == -ENOENT ? "; start the node with tocsin start first" : "");
 	err = relocatable_add(address, link);
 	if (err) {
 		relocatable_note_remove(state_dir(), address);

@@ -52,8 +52,8 @@ int cmd_claim_may_release(const char *kind, const char *name)
 			fprintf(stderr, "Warning: package %s uses %s, and still shows it as up; "
 				"take it again before maintenance mode ends\n", user, name);
 		else
-			code = cmd_error("package %s runs on this node and uses %s; run cmhaltpkg "
-					 "%s, which releases it", user, name, user);
+			code = cmd_error("package %s runs on this node and uses %s; run tocsin "
+					 "stop %s, which releases it", user, name, user);
 	}
 	json_decref(status);
 	return code;

@@ -183,7 +183,7 @@ int stquerycl_main(int argc, char **argv)
 	if (code)
 		return code;
 	if (!query.conf)
-		return cmd_error("no cluster is configured on this node; see cmapplyconf");
+		return cmd_error("no cluster is configured on this node; see tocsin help deploy");
 	code = query_nodes(&query, path);
 	free(query.conf);
 	return code;

@@ -84,7 +84,7 @@ static void print_node(FILE *out, const json_t *status, const json_t *node,
 	fprintf(out, "  %-12s %-12s %s\n", view_text(node, "name"),
 		view_text(node, "status"), view_text(node, "state"));
 	if (ours && json_is_true(json_object_get(node, "standby")))
-		fprintf(out, "    In standby: it takes no package until cmrunnode\n");
+		fprintf(out, "    In standby: it takes no package until tocsin start\n");
 	if (ours && json_is_string(json_object_get(node, "low_space")))
 		fprintf(out, "    Little space left: %s\n", view_text(node, "low_space"));
 	if (!filter->verbose)

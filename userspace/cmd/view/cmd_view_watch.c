@@ -82,7 +82,8 @@ static bool renew(struct watch *watch)
 			 view_text(status, "self"), since, watch->seconds);
 	} else {
 		snprintf(head, sizeof(head), "cmcld does not answer on this node%s%s",
-			 *since ? "; what is shown is of " : ", or does not run: cmrunnode", since);
+			 *since ? "; what is shown is of " : ", or does not run: tocsin start NODE",
+			 since);
 		if (!watch->gone && !watch->terminal)
 			cmd_error("%s", head);
 	}

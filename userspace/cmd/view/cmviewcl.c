@@ -80,8 +80,9 @@ static int explain_to_user(void)
 	if (!ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &state))
 		cluster = json_string_value(json_object_get(state, "cluster"));
 	cmd_error("cmcld does not run on this node%s%s, or is starting again: ask on another node, "
-		  "or as root, who can read the configuration and start it (cmrunnode)",
-		  cluster && *cluster ? " of cluster " : "", cluster ? cluster : "");
+		  "or as root, who can read the configuration and start it (tocsin start %s)",
+		  cluster && *cluster ? " of cluster " : "", cluster ? cluster : "",
+		  cluster_self());
 	json_decref(state);
 	return CMD_FAILED;
 }
@@ -120,14 +121,14 @@ static int without_cmcld(struct view *view, json_t **status)
 	*status = reports_cluster(view->reports, own, json);
 	if (*status == own)
 		cmd_error("cmcld does not run on this node, or is starting again: only the "
-			  "configuration is shown; start it with cmrunnode, or with cmruncl when "
-			  "no node is up");
+			  "configuration is shown; start it with tocsin start %s, or with tocsin "
+			  "start --cluster when no node is up", cluster_self());
 	else if (reports_is_member(*status))
 		cmd_error("cmcld does not run on this node: node %s answers",
 			  view_text(*status, "self"));
 	else
 		cmd_error("cmcld does not run on this node, nor on any other: start the cluster "
-			  "with cmruncl");
+			  "with tocsin start --cluster");
 	return CMD_OK;
 }
 
@@ -170,8 +171,8 @@ static int sites_expand(const json_t *status, struct view *view)
 
 	for (const char **site = view->sites; *site; site++)
 		if (!base_json_find(json_object_get(status, "nodes"), "site", *site))
-			return cmd_error("no node is in site %s; cmviewcl -l site lists the sites",
-					 *site);
+			return cmd_error("no node is in site %s; tocsin status -l site lists the "
+					 "sites", *site);
 	while (*end)
 		end++;
 	json_array_foreach(json_object_get(status, "nodes"), at, node)

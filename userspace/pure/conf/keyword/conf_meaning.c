@@ -98,7 +98,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"How long a node may act without an acknowledged heartbeat. Its packages start "
 		"elsewhere after this time plus TOC_MARGIN. Choose it by the longest pause that a "
 		"node must survive: the others forgive 0.7 to 0.8 of this time, and one of two "
-		"nodes about 0.4 to 0.6. cmcheckconf -v prints values that fit.",
+		"nodes about 0.4 to 0.6. tocsin check -v prints values that fit.",
 		.absent = "1s; 3s with one heartbeat network; 4s on virtual machines, or what "
 			  "outlasts the maintenance of their cloud" },
 	[CONF_TAG_INTERVAL] = {
@@ -114,10 +114,9 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"and cut off from clients and shared disks. After that it is reset. With 0 it is "
 		"reset at once. It does not delay the takeover from a single node." },
 	[CONF_TAG_TOC_MARGIN] = {
-		"The time that a node's reset may take, from the end of its lease to the stop "
-		"of its last CPU. Each takeover waits that much longer. It must cover the "
-		"longest pause of a virtual machine's CPU; cmcheckconf -v prints a value that "
-		"fits.",
+		"The time that a node's reset may take, from the end of its lease to the stop of "
+		"its last CPU. Each takeover waits that much longer. It must cover the longest "
+		"pause of a virtual machine's CPU; tocsin check -v prints a value that fits.",
 		.absent = "100ms; 500ms on virtual machines" },
 	[CONF_TAG_IO_EXTENSION] = {
 		"Each takeover waits this much longer, so that storage can complete the writes "
@@ -328,7 +327,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"halt. A directory includes the mounts below it." },
 	[CONF_TAG_SYNC_PATH] = {
 		"A file or directory that must be the same on the package's nodes, such as "
-		"/etc/nginx. The nodes compare it, cmsync copies it, and cmgetconf --save saves "
+		"/etc/nginx. The nodes compare it, tocsin copy copies it, and tocsin save saves "
 		"it." },
 	[CONF_TAG_UNCONFINED] = {
 		"Lets the package's scripts and commands reach systemd, D-Bus and the container "
@@ -456,8 +455,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"A relocatable address: it is added and announced on the node that runs the "
 		"package. A package has up to " N(CONF_PKG_ADDRESSES_MAX) "." },
 	[CONF_TAG_MODULE] = {
-		"Adds a toolkit or another installed module to the package. Its attributes "
-		"follow as MODULE/NAME VALUE. cmmakepkg -l lists the modules." },
+		"Adds a toolkit or another installed module to the package. Its attributes follow "
+		"as MODULE/NAME VALUE. tocsin make -l lists the modules." },
 	[CONF_TAG_SERVICE] = {
 		"Begins a service: a part of the package that is watched, and whose failure "
 		"moves the package. The name is unique in the cluster. A package has up to "

@@ -87,13 +87,13 @@ static const struct conf_file {
 	const char *remedy;
 	const char *keywords;
 } files[CONF_FILES] = {
-	[CONF_FILE_CLUSTER] = { "cluster", "cmapplyconf -C takes that file",
-		"cmcheckconf --keywords cluster lists all" },
-	[CONF_FILE_PACKAGE] = { "package", "cmapplyconf -P takes that file",
-		"cmcheckconf --keywords package lists all; a variable for scripts is "
-		"written pev_NAME" },
+	[CONF_FILE_CLUSTER] = { "cluster", "tocsin apply takes that file",
+		"tocsin check --keywords cluster lists all" },
+	[CONF_FILE_PACKAGE] = { "package", "tocsin apply takes that file",
+		"tocsin check --keywords package lists all; a variable for scripts is written "
+		"pev_NAME" },
 	[CONF_FILE_TAPES] = { "tape", "stapplyconf takes that file",
-		"cmcheckconf --keywords tapes lists all" },
+		"tocsin check --keywords tapes lists all" },
 };
 
 /* Another kind of file that has the keyword, or NULL. */

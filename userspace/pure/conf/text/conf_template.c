@@ -277,8 +277,8 @@ int conf_template_print(const struct conf_template *template, struct conf *scrat
 	package->node_fail_fast = template->type == CONF_SYSTEM_MULTI_NODE;
 	if (template->base) {
 		comment(&out, "Remove the # before the keywords that you need; a value beside one "
-			"is its default. See also \"man tocsin-package\". Then run "
-			"cmcheckconf -P and cmapplyconf -P with this file.");
+			"is its default. See also \"man tocsin-package\". Then run tocsin check "
+			"and tocsin apply with this file.");
 		section_print(template, scratch, BASE, &out);
 	}
 	for (u32 i = 0; i < COUNT(sections); i++)
