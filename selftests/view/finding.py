@@ -21,7 +21,7 @@ DESCRIBED = """ocf:lab:db - A database
 
 Runs a <database>.
 
-Parameters, for cmmakepkg --param NAME=VALUE or a line ocf_param NAME=VALUE:
+Parameters, for tocsin make --param NAME=VALUE or a line ocf_param NAME=VALUE:
 
   data (string, required)
       Its </data>

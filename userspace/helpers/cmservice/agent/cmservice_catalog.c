@@ -82,9 +82,9 @@ static void agent_print(const char *agent, const char *xml)
 	if (conf_agent_has(agent, CONF_AGENT_NEEDS_PACEMAKER))
 		puts("\nThis agent works only with Pacemaker; see services.rst.");
 	else if (conf_agent_has(agent, CONF_AGENT_NEEDS_ROLES))
-		puts("\nThis agent works only with cmmakepkg --replicas; see replicas.rst.");
+		puts("\nThis agent works only with tocsin make --replicas; see replicas.rst.");
 	puts(ocf_parameter_next(&at, &first) ?
-	     "\nParameters, for cmmakepkg --param NAME=VALUE or a line ocf_param NAME=VALUE:" :
+	     "\nParameters, for tocsin make --param NAME=VALUE or a line ocf_param NAME=VALUE:" :
 	     "\nThe agent has no parameters.");
 	parameters_print(xml, true);
 	parameters_print(xml, false);
@@ -97,7 +97,7 @@ int service_catalog_describe(const char *agent)
 	int err = service_agent_path(&service, path), code = 1;
 
 	if (err)
-		fprintf(stderr, "%s is not %s; cmmakepkg --agents lists the agents\n", agent,
+		fprintf(stderr, "%s is not %s; tocsin make --agents lists the agents\n", agent,
 			err == -EINVAL ? "of the form ocf:PROVIDER:TYPE" : "installed");
 	else if (service_agent_describe(&service, &xml))
 		fprintf(stderr, "%s\n", service.why);

@@ -35,8 +35,8 @@
 #define GUARD \
 	"# Tocsin runs this unit. To start it by hand: %s\n" \
 	"[Unit]\n" \
-	"Description=%%n (starts only on a node that runs package %s) - Tocsin guards this " \
-	"unit; see cmviewcl -p %s. To start it by hand, first run %s\n" \
+	"Description=%%n (starts only on a node that runs package %s) - Tocsin guards this unit; " \
+	"see tocsin status %s. To start it by hand, first run %s\n" \
 	"ConditionPathExists=|" UNIT_UNGUARDED "/%s\n" \
 	"ConditionPathExists=|!" DPKG_JOURNAL "\n" \
 	"AssertPathExists=%s" UNIT_UNGUARDED "/%s\n"
@@ -122,7 +122,7 @@ static void guard_take(struct guards *guards, const struct conf_package *own, co
 
 	/* A multi-node package has no maintenance mode. */
 	if (own->type == CONF_FAILOVER)
-		base_str_print(lift, sizeof(lift), "cmhaltpkg %s; cmmodpkg -m on %s", package,
+		base_str_print(lift, sizeof(lift), "tocsin stop %s; tocsin maintain %s", package,
 			       package);
 	else
 		base_str_print(lift, sizeof(lift), "mkdir -p " UNIT_UNGUARDED "; touch "

@@ -70,7 +70,8 @@ static int start_in_turn(struct service *service, bool again)
 		transients_clear(service);
 	if (*replica_get(view->self, REPLICA_BANNED)) {
 		base_str_print(service->why, sizeof(service->why), "its agent has banned it from "
-			       "this node; run cmhaltpkg and cmrunpkg here after fixing its data");
+			       "this node; run tocsin stop and tocsin start for this node after "
+			       "fixing its data");
 		return OCF_ERR_GENERIC;
 	}
 	if (!replica_current_start(service)) {

@@ -21,7 +21,7 @@ all_peers_require() {
 	absent=$(printf '%s\n' "$1" | sed -n 's/^\([^ ]*\) failed.*/\1/p' | head -n 1)
 	[ -z "$absent" ] || leave 1 "guest $domain may have run last on $absent, and the" \
 		"attributes cannot be read; start that node. If it is lost, run cmattr --go-on;" \
-		"cmmodpkg -e -n $SG_NODE $SG_PACKAGE"
+		"tocsin start --enable $SG_PACKAGE $SG_NODE"
 }
 
 definition_at() {

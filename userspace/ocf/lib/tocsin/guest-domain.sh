@@ -155,7 +155,7 @@ end_report() {
 	destroyed | saved) leave 7 "guest $domain was stopped by a command of libvirt" ;;
 	crashed) leave 7 "guest $domain has crashed" ;;
 	migrated) leave 190 "guest $domain was migrated by hand; when it runs nowhere, run" \
-		"cmrestartpkg $SG_PACKAGE" ;;
+		"tocsin restart $SG_PACKAGE" ;;
 	*) leave 7 "guest $domain has ended; see /var/log/libvirt/qemu/$domain.log" ;;
 	esac
 }

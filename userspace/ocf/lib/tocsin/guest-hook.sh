@@ -19,9 +19,9 @@ for record in /var/lib/tocsin/guests/*.guard; do
 	[ -s "$record" ] && read -r package name <"$record" || continue
 	[ "$name" = "$domain" ] || carries "${state%/*}/$name.uuid" || continue
 	[ -e "/run/tocsin/packages/unguarded/$package" ] && exit 0
-	echo "Tocsin runs $name as package $package: use cmrunpkg $package or cmmovepkg" \
-		"$package. To start it by hand, first run cmhaltpkg $package;" \
-		"cmmodpkg -m on $package" >&2
+	echo "Tocsin runs $name as package $package: use tocsin start $package or tocsin move" \
+		"$package. To start it by hand, first run tocsin stop $package;" \
+		"tocsin maintain $package" >&2
 	exit 1
 done
 exit 0

@@ -60,7 +60,7 @@ refusal_print() {
 		whereabouts="was on $recorded_node, and no reachable node has it"
 	fi
 	printf '%s' "the newest state of guest $domain $whereabouts. If it is lost, run cmattr -p" \
-		" $SG_PACKAGE $OVERRIDE=$recorded && cmmodpkg -e -n $SG_NODE $SG_PACKAGE" |
+		" $SG_PACKAGE $OVERRIDE=$recorded && tocsin start --enable $SG_PACKAGE $SG_NODE" |
 		tr '\n' ' '
 	echo
 }

@@ -117,7 +117,7 @@ tpm_survey() {
 		! grep -qF " $socket" /proc/net/unix && sleep 1 && qemu_lives || return 0
 	problem guest_degraded "$domain" "the swtpm process that emulates its TPM has ended" \
 		"Restart the guest. Until then it has no TPM, and cannot migrate." \
-		"cmrestartpkg $SG_PACKAGE"
+		"tocsin restart $SG_PACKAGE"
 }
 
 # REVIEW: not empty if the slower checks are due, too.

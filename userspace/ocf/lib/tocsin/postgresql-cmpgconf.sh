@@ -150,16 +150,16 @@ restarts_advise() {
 
 	for node; do
 		if [[ ${answers[$node]} == *$'\nlowers'* ]]; then
-			first="cmrestartpkg -n $node $package"
+			first="tocsin restart $package $node"
 		else
-			later+=" && cmrestartpkg -n $node $package"
+			later+=" && tocsin restart $package $node"
 		fi
 		[[ ${answers[$node]} == *$'\nreplica' ]] || only_replicas=
 	done
 	if [[ $first ]]; then
 		echo "To lower a limit, restart the primary first: $first$later"
 	elif [[ -z $only_replicas ]]; then
-		echo "To restart the servers, run: cmrestartpkg $package"
+		echo "To restart the servers, run: tocsin restart $package"
 	elif [[ $later ]]; then
 		echo "To restart the servers, run: ${later# && }"
 	fi
@@ -270,8 +270,8 @@ change_try() {
 	# A setting may be what keeps all servers down.  Each node tries the reset before its start.
 	if ! among 0 "${codes[*]}" && [[ ${#rules[@]} != 0 || ${settings[*]} == *=* ]]; then
 		surveys_print '' >&2
-		refuse "no server of $package could check the change, so only --reset works; see cmwhy \
-$package" $NO_SERVER
+		refuse "no server of $package could check the change, so only --reset works; see \
+tocsin why $package" $NO_SERVER
 	fi
 	for node in $TOCSIN_NODES; do
 		while IFS= read -r line; do

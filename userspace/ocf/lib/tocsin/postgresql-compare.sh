@@ -86,7 +86,7 @@ holdings_print() {
 	for node in $TOCSIN_NODES; do
 		among "$node" "$me $TOCSIN_REPLICAS" || continue
 		[[ ${attributes[$node/has]:-} ]] || continue
-		((${#text} < 220)) || { text+=", and see cmviewcl -v" && break; }
+		((${#text} < 220)) || { text+=", and see tocsin status -v" && break; }
 		read -r _ _ verdict point <<<"${attributes[$node/has]}"
 		text+=", $node has $(holding_print "$verdict" "$point")"
 	done

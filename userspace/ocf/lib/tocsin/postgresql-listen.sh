@@ -16,8 +16,8 @@ is_heard() {
 # A package may have an address for each room, so a replica needs only one of them.
 listen_check() {
 	local sockets address deaf=() heard='' advice="set listen_addresses = '*' on all nodes, or name \
-the address there and set the sysctl ip_nonlocal_bind to 1; then run: cmrestartpkg $package. If \
-clients use a pooler, give the parameter pooler=yes"
+the address there and set the sysctl ip_nonlocal_bind to 1; then run: tocsin restart $package. \
+If clients use a pooler, give the parameter pooler=yes"
 
 	if ! sockets=$(ss -Hltn "sport = :$port" 2>/dev/null); then
 		degrade "$me cannot check listen_addresses, because ss fails; install iproute2"

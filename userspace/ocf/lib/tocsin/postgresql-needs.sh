@@ -68,7 +68,7 @@ locale_is_missing() {
 # finding_print KIND THING DATABASE: prints a line of $run/unmet, once for each thing.
 finding_print() {
 	local text digest kind=query key="${1#*_} $2" thing=${2:0:100}
-	local advice="install the locale, and run: cmrestartpkg -n $me $package"
+	local advice="install the locale, and run: tocsin restart $package $me"
 
 	[[ -z ${printed[$key]:-} ]] || return 0
 	printed[$key]=1
@@ -160,13 +160,14 @@ lacks_publish() {
 
 # Prints a problem if a restart would run another program.  The installed one may be a wrapper.
 outdated_print() {
-	local running installed major advice="run: cmrestartpkg -n $me $package"
+	local running installed major advice="run: tocsin restart $package $me"
 	local program=/proc/$postmaster/exe
 
 	[[ ! $program -ef $bindir/postgres ]] && read -r major <"$pgdata/PG_VERSION" || return 0
 	read -r running _ < <(sql -c 'SHOW server_version') || return 0
 	read -r _ _ installed _ < <(client postgres --version)
-	[[ $primary != "$me" ]] || advice="when the clients' sessions may end, run: cmrestartpkg $package"
+	[[ $primary != "$me" ]] ||
+		advice="when the clients' sessions may end, run: tocsin restart $package"
 	if [[ ${installed%%[!0-9]*} != "$major" ]]; then
 		echo "PostgreSQL $major runs on $me but is no longer installed, so the server would not start \
 again; install that version"

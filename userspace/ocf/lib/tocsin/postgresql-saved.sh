@@ -47,7 +47,8 @@ book_find() {
 	fi
 	nodes_ask committed
 	among 0 "${codes[*]}" ||
-		refuse "no node that answers knows the changes of $package; start the cluster with cmruncl"
+		refuse "no node that answers knows the changes of $package; start the cluster with \
+tocsin start --cluster"
 	book_load "$(for node in $TOCSIN_NODES; do
 		[[ ${codes[$node]} != 0 ]] || echo "${answers[$node]}"
 	done | sort -n | tail -n 1)"
@@ -77,7 +78,8 @@ saved_read() {
 	local line name file=$1/postgresql.conf
 	local -A wanted=()
 
-	[[ -f $file ]] || refuse "$file does not exist; name a directory that cmgetconf --save has written"
+	[[ -f $file ]] ||
+		refuse "$file does not exist; name a directory that tocsin save has written"
 	lines_read "$(<"$file")" "$file"
 	for line in "${settings[@]}"; do
 		wanted[${line%% *}]=$line
@@ -91,7 +93,7 @@ saved_read() {
 		rules_read "$1/pg_hba.conf"
 		[[ $(printf '%s\n' "${rules[@]}") != "$(book_rules_print)" ]] || rules=()
 	elif [[ $(book_rules_print) ]]; then
-		caution "pg_hba.conf of $package stays as it is, because $1 has none; cmgetconf --history \
-shows its changes"
+		caution "pg_hba.conf of $package stays as it is, because $1 has none; tocsin undo \
+--list shows its changes"
 	fi
 }
