@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# What a user or a distribution may set: tools and flags (installation.rst).
+# What a user or a distribution may set: CC, AR, CFLAGS, CPPFLAGS, LDFLAGS, LDLIBS and the tools
+# below. Flags that you set replace the hardening. Warnings are errors only with WERROR=1. CC also
+# applies to the module, which needs the kernel's compiler; "make -C userspace" leaves the module
+# out.
 
 include directories.mk
 
@@ -8,7 +11,8 @@ PYTHON     ?= /usr/bin/python3
 # protoc-c is deprecated, but a system may have nothing else.
 PROTOC     ?= $(if $(shell command -v protoc),protoc,protoc-c)
 # Manual pages and the journal's catalog come from the programs themselves.  A cross build names
-# the directory of programs that run on this machine.
+# the directory of programs that run on this machine.  Build for the host first, then give
+# NATIVE_SBIN and another B, both as absolute paths.
 NATIVE_SBIN = $(B)/sbin
 
 # A release is hardened unless the caller has flags of its own.  Only developers build the

@@ -1,7 +1,22 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The network data as in Azure or Google Cloud, with the host as its fabric and load balancer.
 
-platforms.rst, "Simulated clouds", says what is imitated.  All of it stays in the sandbox.
+All of it stays in the sandbox.  The network passes no broadcast and ignores gratuitous ARP.  The
+gateway has the subnet's first address, and answers no ping.  The balancer sends the packets for the
+package's address, unchanged, to the node that accepts its probe.
+
+Azure: a node has a /24, and one hardware address answers ARP for every address.  The probe goes to
+the node's address (assumed).  After "Azure Virtual Network FAQ" and "Azure Load Balancer Floating
+IP configuration".
+
+Google Cloud: a node has a /32 with a route to the gateway, and a local route for the balancer's
+address, as the guest agent adds it.  ARP is answered for the gateway and the balancer, and the
+probe goes to the balancer's address (both assumed).  After "Advanced VPC concepts", "Internal
+passthrough Network Load Balancer overview" and the guest agent's addresses.go.
+
+Azure's hardware address and Google's routes are from output that their users have published.  Left
+out are DHCP, IPv6, the clouds' adapters and firewalls, the balancers' delays, and the pause of a
+whole machine.  The real kernel module is not tested with /32 addresses.
 """
 import contextlib
 import socket

@@ -115,6 +115,7 @@ MEANINGS = {
     "delete -f (?=\\w)": "cmdeleteconf -f -p ", "undo --list": "cmgetconf --history",
     "undo --no-restart": "cmapplyconf --undo", "undo": "cmapplyconf --restart --undo",
     "apply": "cmapplyconf --restart", "patch": "cmdo --rolling",
+    r"make(?= \w)": "cmmakepkg -n", "make": "cmmakepkg", "copy": "cmsync",
     "retire": "cmhaltnode; cmapplyconf; cmkeygen -r; cmdeploycl --retire",
     r"move( -v)? m2\b": r"cmmovepkg\1 p4", rf"move {ON_NODE}": r"cmmovepkg -n \2 \1",
     "maintain --end": "cmmodpkg -m off", "maintain": "cmmodpkg -m on",
@@ -124,6 +125,7 @@ MEANINGS = {
     r"start(?= node\d$)": "cmrunnode", r"stop(?=( -f)? node\d$)": "cmhaltnode",
     "start": "cmrunpkg", "stop": "cmhaltpkg", "restart": "cmrestartpkg", "move": "cmmovepkg",
     "standby": "cmhaltnode --standby", "edit": "cmapplyconf --restart --edit", "drill": "cmdrill"}
+PACKAGE_FILE = r"(?<= )(?<! -[CP] )(-|\S+\.(conf|pkg))(?!\S)"
 FLAG = r"(?<![\w-])--?[A-Za-z][a-z-]*"
 
 
@@ -137,6 +139,8 @@ def expand(form, rng, names):
 
 def meaning(text):
     """The same line with commands in the place of verbs."""
+    text = re.sub(r"\btocsin apply [^;&|]*",
+                  lambda call: re.sub(PACKAGE_FILE, r"-P \1", call[0]), text)
     for verb, command in MEANINGS.items():
         text = re.sub(rf"\btocsin {verb}", command, text)
     return text

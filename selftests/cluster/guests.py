@@ -21,7 +21,7 @@ MEDIA = {"shared": f"{IMAGES}/tools.iso", "local": "/var/lib/libvirt/images/driv
          "none": ""}
 PATIENCE_S = recipes.START_S
 PIVOT_S = 1
-# The agent's refusal to boot from one of two images (guest-images.rst).
+# The agent's refusal to boot from one of two images (guest-state.rst).
 DOUBT = re.compile(r"is not booted from (\S+), because (\S+) .* Choose with (cmattr .*=)ID, "
                    r"where ID is (\w+) for the first file or (\w+) ")
 
@@ -67,7 +67,7 @@ class Guest:
             self.book.power_failure(time.monotonic())
             self.checkpoint = ""
             self._may_doubt = time.monotonic() < self._commit_ended + PIVOT_S
-            # The next node may boot from the base of an empty overlay (guest-images.rst).
+            # The next node may boot from the base of an empty overlay (guest-state.rst).
             if len(self.chain) > 1 and is_empty(self.chain[0]):
                 self.bases.pop(self.chain[1], None)
         self._powered = powered

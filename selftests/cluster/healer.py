@@ -91,7 +91,7 @@ class Healer:
         self._insist(leader, f"cmrunnode {' '.join(missing)}" if leader in members else "cmruncl")
 
     def _end_shutdowns(self):
-        """A shutdown waits for a leave that was refused (operating.rst, How a stop ends)."""
+        """A shutdown waits for a leave that was refused (see troubleshooting.rst)."""
         for name in self.world.on() if self._waited(SHUTDOWN_S) else ():
             if (self.world.ask(name, "systemctl is-system-running | grep stopping") and
                     self.player.aside(name, "cmhaltnode -f").code != 0):

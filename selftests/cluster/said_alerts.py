@@ -5,7 +5,7 @@ import datetime
 import said_past
 from past import SLACK_S
 
-# After so many alerts about a package the next may wait (alerts.rst, When something flaps).
+# After so many alerts about a package the next may wait (ALERT_FLAPS).
 FLAPS = 3
 
 

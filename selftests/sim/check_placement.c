@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The rules of placement.rst, judged by what really runs and not by records. */
+/* The rules of package-manager.rst, Placement, judged by what really runs and not by records. */
 #include <stdio.h>
 
 #include "sim_world.h"

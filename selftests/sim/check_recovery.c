@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * With --recovery: a reset follows the steps of recovery.rst, and nothing healthy is reset or
+ * With --recovery: a reset follows package-manager.rst, Recovery, and nothing healthy is reset or
  * halted without need. The judgement rests on what the world has staged.
  */
 #include "sim_world.h"

@@ -14,10 +14,16 @@ def manual(name):
     return text.replace("192.168.10.", "10.0.0.").replace("\\\n", "")
 
 
+def make_words(name, option):
+    """The words after "tocsin" of the page's first tocsin make with this option, without a file."""
+    found = re.search(rf"1# tocsin (make [^|\n]*{option} [^|\n]*)", manual(name))
+    return shlex.split(re.sub(r" \S+\.(conf|pkg)$", "", found[1]))
+
+
 def tutorial():
-    """cmmakepkg writes the file that the tutorial shows"""
-    command, shown = re.search(r"n1# (cmmakepkg .*)\n.* cat site.pkg\n((?:\n|    .*\n)*)",
-                               manual("tutorial.rst")).groups()
+    """tocsin make writes the file that getting-started.rst shows"""
+    command, shown = re.search(r"n1# tocsin (make .*)\n.* cat site.pkg\n((?:\n|    (?!n1#).*\n)*)",
+                               manual("getting-started.rst")).groups()
     with place() as (top, run):
         run(*shlex.split(command))
         shown = re.sub("^    ", "", shown, flags=re.M)[:-1]
@@ -63,15 +69,15 @@ def parts():
 
 def replicas():
     """cmmakepkg: the two packages of postgresql.rst pass the check together"""
-    commands = re.findall(r"1# (cmmakepkg .*?) *\|", manual("postgresql.rst"))
+    commands = [make_words("postgresql.rst", option) for option in ("--replicas", "--primary-of")]
     with place() as (top, run):
         for command, name in zip(commands, ("replicas", "primary"), strict=True):
-            run(*shlex.split(command), name)
+            run(*command, name)
         run("cmcheckconf", "--files-only", "-P", "replicas", "-P", "primary")
         assert {"package_type multi_node", "ocf_promotable yes"} <= lines(
             (top / "replicas").read_text())
         assert "primary_of db" in lines((top / "primary").read_text())
-        assert "ocf_param port=1" in lines(run(*shlex.split(commands[0]), "--param", "port=1"))
+        assert "ocf_param port=1" in lines(run(*commands[0], "--param", "port=1"))
 
 
 def dependencies():
@@ -88,8 +94,8 @@ def dependencies():
 
 
 def checks():
-    """cmmakepkg: the health checks of balancers.rst open a port only if they are asked to"""
-    words = shlex.split(re.search(r"1# (cmmakepkg .*?) *\|", manual("balancers.rst"))[1])
+    """cmmakepkg: the health checks of postgresql.rst open a port only if they are asked to"""
+    words = make_words("postgresql.rst", "--checks-of")
     with place() as (top, run):
         run(*words, "checks")
         run("cmcheckconf", "--files-only", "-P", "checks")
@@ -100,7 +106,7 @@ def checks():
 
 def containers():
     """cmmakepkg: the container of containers.rst passes the check, with either engine"""
-    words = shlex.split(re.search(r"1# (cmmakepkg .*?) *\|", manual("containers.rst"))[1])
+    words = make_words("containers.rst", "--container")
     with place() as (top, run):
         for engine in ("docker", "Podman"):
             run(*words, "--engine", engine, engine)

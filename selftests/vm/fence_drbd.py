@@ -22,7 +22,7 @@ JOURNAL = "/srv/files/journal"
 DISK_MB = 16
 SPLITS = 10
 HEARTBEATS = ("hb0", "hb1")
-# As in drbd.rst.
+# As in storage.rst, DRBD.
 RESOURCE = """resource r0 {{
     device /dev/drbd0;
     meta-disk internal;

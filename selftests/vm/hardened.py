@@ -159,7 +159,7 @@ class Hardened(Install):
 
     def package(self):
         for prompt, line in command_lines("A first package"):
-            if line.startswith("cmapplyconf"):
+            if line.startswith("tocsin apply"):
                 self._type([self.n1], "sed -i '/^node_name.*n3/d' web.pkg")
             self._type(self.nodes if prompt == "all" else [self.lab[prompt]], line)
         self._served_by(self.n1)

@@ -208,7 +208,7 @@ class Install:
             for _, line in command_lines("If the crash kernel hangs", "installation.rst")[1:]:
                 self._type([self.n2], line)
             self._fail_node()
-        self._follow("After a reset")
+        self._follow("Ask why")
         said = self.n2.run("cmcrash /var/crash/*/dump.*", SLOW_S).out
         check("exited without disarming" in said, said)
 

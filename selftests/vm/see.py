@@ -66,7 +66,7 @@ class See(pair.Pair):
         self.browser = self.prometheus = self.manager = None
 
     def prepare(self):
-        """What web-page.rst and monitoring.rst tell an administrator to do."""
+        """What monitoring.rst tells an administrator to do."""
         self.begin()
         certify(self.authority, "lab")
         for user in ("ann", "prometheus"):

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cmcld for the tests of its clients, and the server of any daemon's local socket.
 
-local-sockets.rst describes the frames and the requests.
+scripting.rst describes the frames and the requests.
 """
 import contextlib
 import errno

@@ -19,7 +19,7 @@ from typing import Any
 from . import extra, network, storage, testbed
 from .errors import LabError
 
-MANUAL = Path(__file__).resolve().parents[2] / "Documentation/admin-guide/reservations.rst"
+MANUAL = Path(__file__).resolve().parents[2] / "Documentation/admin-guide/storage.rst"
 NETS = ("data", "hb1")
 CORE = "/sys/kernel/config/target/core/fileio_0"
 TARGET = "/sys/kernel/config/target/iscsi/" + storage.DISKS

@@ -3,18 +3,23 @@
 
 .. keywords:: KIND PATTERN...    the keywords of cmcheckconf --keywords KIND that match a pattern,
                                  each with those of its block
-.. programs:: commands|daemons   a section for each, with the text of its manual page
+.. programs:: KIND               a section for each of the verbs, commands or daemons, with the text
+                                 of its manual page
+:size:`NAME`                     the number that a header of user space or of the module defines
 """
 import fnmatch
+import functools
 import glob
 import os
+import pathlib
+import re
 from typing import Any
 
 from docutils import nodes  # type: ignore
 from docutils.parsers.rst import Directive  # type: ignore
 
 import text
-from programs import TOP, Page, output, program_page, program_pages
+from programs import TOP, Page, output, program_page, program_pages, verb_pages
 from text import Block, Literal, Paragraph, Row, Rows
 
 BUILT = os.path.join(os.environ.get("NATIVE_SBIN", os.path.join(TOP, "build", "release", "sbin")),
@@ -104,7 +109,9 @@ class Programs(Directive):
 
     def run(self) -> list[Any]:
         tocsin = program(self)
-        if self.arguments[0] == "commands":
+        if self.arguments[0] == "verbs":
+            pages = verb_pages(tocsin)
+        elif self.arguments[0] == "commands":
             pages = program_pages(tocsin, [])[1:]
         else:
             pages = [program_page(os.path.basename(path), "", output(path, "--help"))
@@ -115,6 +122,27 @@ class Programs(Directive):
                          for page, section in zip(pages, sections)]), *sections]
 
 
+@functools.lru_cache(maxsize=None)
+def defines() -> dict[str, str]:
+    """Those whose value is one number or one name."""
+    return {name: value for folder in ("userspace", "kmod/core")
+            for header in pathlib.Path(TOP, folder).rglob("*.h")
+            for name, value in re.findall(r"^#define (\w+)[ \t]+(\w+)[ \t]*(?:/\*.*)?$",
+                                          header.read_text(encoding="utf-8"), re.M)}
+
+
+def size(_role: str, raw: str, name: str, line: int, inliner: Any,
+         *_more: Any) -> tuple[list[Any], list[Any]]:
+    value = name
+    while value in defines():
+        value = defines()[value]
+    if not value.isdigit():
+        error = inliner.reporter.error(f"no header defines {name} as a number", line=line)
+        return [inliner.problematic(raw, raw, error)], [error]
+    return [nodes.Text(value)], []
+
+
 def setup(app: Any) -> None:
     app.add_directive("keywords", Keywords)
     app.add_directive("programs", Programs)
+    app.add_role("size", size)

@@ -66,6 +66,7 @@ def sections(path: str, tocsin: str) -> dict[str, list[Block]]:
     """The blocks below each heading, in the order of the page. @tocsin: that program."""
     roles.register_local_role("doc", link)
     roles.register_local_role("ref", link)
+    roles.register_local_role("size", generated.size)
     directives.register_directive("keywords", generated.Keywords)
     tree = core.publish_doctree(
         f".. default-role:: literal\n\n{read(path)}", path,

@@ -123,7 +123,7 @@ tests:
           - exp_labels: {severity: warning, job: demo, instance: n1}
             exp_annotations:
               summary: "The safety timer of n1 has run late by half of TOC_MARGIN"
-              description: "Look for what keeps its CPUs (starvation.rst), or raise TOC_MARGIN."
+              description: "Look for what keeps its CPUs, or raise TOC_MARGIN."
 
   # The cluster is down; then nobody answers.
   - interval: 1m

@@ -227,7 +227,7 @@ groups:
         for: 5m
         annotations:
           summary: "The safety timer of {{ $labels.instance }} has run late by half of TOC_MARGIN"
-          description: "Look for what keeps its CPUs (starvation.rst), or raise TOC_MARGIN."
+          description: "Look for what keeps its CPUs, or raise TOC_MARGIN."
 
       - alert: TocsinReservationLost
         expr: |

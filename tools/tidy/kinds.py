@@ -9,7 +9,7 @@ FIELDS = "userspace/lib/status/status_table.c"
 ROW = re.compile(r'^\t\{ "(?P<keyword>\w+)", "(?P<name>\w+)",.*?\},\n(?=\t[{/])', re.M | re.S)
 # These define keywords.
 DEFINITIONS = {"conf_storage_kind.c", "conf_tag.h", "conf_keyword.h", "conf_keyword.c",
-               "conf_meaning.c"}
+               "conf_meaning.c", "conf_detail.c"}
 # These have a check of its own for each layer; cmimport knows an OCF agent named drbd.
 MAY_NAME_LAYERS = {"conf_layer.c", "cmclconfd_layer.c", "import_role.c"}
 ADVICE = "use the flags of conf_storage_kind.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A second implementation of placement.rst and of the result table, for comparison
+ * A second implementation of placement and of what follows a failure, for comparison
  * with pure/pkg.  It shares no code with it, and has no records, messages or time.
  * Nodes count from 1; 0 is no node.
  */

@@ -112,12 +112,11 @@ static void says_what_came_later_than_the_margin(void **state)
 	expect_object("\"toc_margin_ns\": 100000000");
 	header()->verdict.stopped_ns += CORE_NS_PER_S / 10;
 	expect_report(", the last one 100.300 ms after the deadline, more than TOC_MARGIN, "
-		      "100 ms: the peers may have taken over earlier; see timing.rst, How much "
-		      "margin");
+		      "100 ms: the peers may have taken over earlier; see tocsin help TOC_MARGIN");
 	header()->verdict.late_ns = CORE_NS_PER_S;
 	expect_report("\nLateness: 1000.000 ms after the deadline, found by CPU 1, more than "
-		      "TOC_MARGIN, 100 ms: the peers may have taken over earlier; see timing.rst, "
-		      "How much margin\n");
+		      "TOC_MARGIN, 100 ms: the peers may have taken over earlier; see tocsin help "
+		      "TOC_MARGIN\n");
 	/* Not known. */
 	header()->toc_margin_ns = 0;
 	expect_report("\nLateness: 1000.000 ms after the deadline, found by CPU 1\n");

@@ -237,7 +237,7 @@ static void only_a_slow_and_talkative_console_is_named(void **state)
 #define HEARTBEATS	"{'addresses':[{'use':'heartbeat'}]}"
 #define TWO_NETWORKS	"{'interfaces':[" HEARTBEATS "," HEARTBEATS "]}"
 
-/* The figures of platforms.rst and tuning.rst. */
+/* The figures of tuning.rst. */
 static void the_chosen_timeouts_outlast_the_pause(void **state)
 {
 	static const struct {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* web-page.rst: what fits, in which order, and how much of it. */
+/* http-api.rst: what fits, in which order, and how much of it. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <setjmp.h>

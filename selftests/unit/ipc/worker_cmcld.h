@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Plays cmcld's part in holds, in a process of its own: local-sockets.rst, hold, release,
+ * Plays cmcld's part in holds, in a process of its own: the requests hold, release,
  * holds; and in the attributes of a DRBD resource.  Its state is in memory that the test shares.
  */
 #ifndef WORKER_CMCLD_H

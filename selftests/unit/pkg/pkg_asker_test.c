@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Which halts and starts belong to a command, and so reset no node (recovery.rst). */
+/* Which halts and starts belong to a command, and so reset no node (packages.rst). */
 #include "pkg_world_recovery.h"
 
 static void cancel(u16 node, u64 id)

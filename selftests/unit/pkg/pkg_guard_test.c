@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* When the reasons against a reset begin and end (recovery.rst). */
+/* When the reasons against a reset begin and end (packages.rst, A halt that fails). */
 #include <pkg/pkg_kept.h>
 #include <pkg/pkg_run.h>
 #include <pkg/pkg_shutdown.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The result table (packages.rst): one test for each row. Does the node reset, does the halt
+ * What follows a failure: one test for each row. Does the node reset, does the halt
  * script run, may the package run on this node and on an alternate afterwards?
  * NFF is node_fail_fast_enabled, and SFF is service_fail_fast_enabled.
  */

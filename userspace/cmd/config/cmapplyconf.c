@@ -63,7 +63,7 @@ static const struct cmd_help help = {
 	"            May be repeated\n"
 	"  -k, -K    accepted for compatibility; disks are not probed\n\n"
 	"Exit status: 0 done, or nothing to change; 1 failed; 2 wrong options; 3 with -t:\n"
-	"something would change.\n",
+	"something would change, or a node has another generation.\n",
 	.examples =
 	"  cmapplyconf -C cluster.ascii -P web.conf\n"
 	"  cmapplyconf -f -P web.conf        add or change one package\n"

@@ -19,7 +19,7 @@ static const struct cmd_help help = {
 	"also warns of settings of the nodes that would hurt the cluster, and with -v\n"
 	"prints the longest pause that a node survives, the timeouts for other pauses,\n"
 	"and the MEMBER_TIMEOUT and TOC_MARGIN that fit the measured lateness. It\n"
-	"also ticks off the checklist for production (checklist.rst).\n\n"
+	"also ticks off the checklist for production.\n\n"
 	"  -C FILE       cluster file; without it, the installed cluster is taken\n"
 	"  -P FILE       package file; may be repeated. One FILE may be -, standard input\n"
 	"  -p FILE       a file with the names of package files, one a line\n"

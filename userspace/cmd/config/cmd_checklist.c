@@ -284,7 +284,7 @@ static void item_print(FILE *out, const struct examination *exam, const struct i
 
 void checklist_print(FILE *out, const struct examination *exam)
 {
-	fputs("Checklist for production (see checklist.rst):\n", out);
+	fputs("Checklist for production:\n", out);
 	for (size_t i = 0; i < sizeof(items) / sizeof(items[0]); i++)
 		item_print(out, exam, &items[i]);
 }

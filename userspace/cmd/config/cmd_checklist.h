@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cmcheckconf -v: the items of checklist.rst that the cluster can observe. */
+/* cmcheckconf -v: the checklist for production. */
 #ifndef CMD_CHECKLIST_H
 #define CMD_CHECKLIST_H
 

@@ -33,8 +33,8 @@ enum mark checklist_cloud_timeouts(const struct subject *node)
 	if (!cloud)
 		return base_json_is(node->facts, "cloud", "") ? NOT_NEEDED : UNKNOWN;
 	if (!cloud->pause_s) {
-		checklist_note(node, "No figure is known for the pauses of %s; see tuning.rst, "
-			       "Virtual machines.", cloud->name);
+		checklist_note(node, "No figure is known for the pauses of %s; see tuning.rst.",
+			       cloud->name);
 		return NOT_NEEDED;
 	}
 	checklist_note(node, "%s pauses a machine for up to %u s, and a node survives %llu ms.",
@@ -131,6 +131,10 @@ enum mark checklist_clock_rates(const struct subject *node)
 	else if (differs)
 		checklist_note(node, "The clocks differ by up to %lld ppm.",
 			       base_json_int(rate, "spread_ppm"));
+	if (differs)
+		checklist_note(node, "The line Frequency of chronyc tracking says how far each "
+			       "node's raw clock is off. Take the wrong node out, and repair its "
+			       "firmware or hypervisor, or boot it with another clocksource=.");
 	return differs ? MISSING : UNKNOWN;
 }
 
@@ -172,6 +176,11 @@ static bool is_qemu(const struct subject *node, const json_t *console)
 		base_json_is(console, "hypervisor", "qemu"));
 }
 
+/*
+ * Most kernels write to a serial console at once, and the CPU waits for the port, even if it also
+ * sends the heartbeats. With level 4 a flood of errors can still do that; it then shows as
+ * lateness.
+ */
 enum mark checklist_serial_console(const struct subject *node)
 {
 	const struct conf_cluster *cluster = &node->conf->cluster;

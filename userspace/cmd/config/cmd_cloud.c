@@ -3,7 +3,12 @@
 
 #include <base/base.h>
 
-/* Only the vendors' own figures belong here. platforms.rst, Pauses for maintenance, has them. */
+/*
+ * Only the vendors' own figures belong here. Azure, "Maintenance for virtual machines in Azure":
+ * almost always less than 10 s, and about 30 s at most once in 18 months. Google, "Live migration
+ * process during maintenance events": the clock jumps by up to 5 s, and a longer pause is not ruled
+ * out.
+ */
 static const struct cmd_cloud clouds[] = {
 	{ "azure", "Azure", 10, 30 },
 	{ "google", "Google Cloud", 5, 0 },

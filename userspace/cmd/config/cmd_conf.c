@@ -330,8 +330,7 @@ static int print_node_faults(struct cmd_conf *run, const json_t *answer)
 		/* This node could read it, and TLS lets no damage through. */
 		if (base_sentence_is(answer, "fault", "unreadable"))
 			error = "it runs an earlier release, which does not know a keyword of this "
-				"configuration, or its value; upgrade it, or leave the keyword "
-				"out: see upgrading.rst, While releases are mixed";
+				"configuration, or its value; upgrade it, or leave the keyword out";
 		fprintf(stderr, "node %s: error: %s\n", name, error);
 		return CMD_FAILED;
 	}

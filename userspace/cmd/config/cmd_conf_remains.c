@@ -37,9 +37,9 @@ static void database_warn(const struct conf *conf, const struct conf_package *pa
 	const char *pgdata = conf_service_param(conf, package, service, "pgdata");
 
 	cmd_error("warning: the database in %s%s keeps its replication slots, but loses their "
-		  "limit and its replicas (see removing.rst, PostgreSQL). If you start it without "
-		  "the cluster, use the last primary's copy, and drop the slots, or their WAL "
-		  "fills the disk:", *pgdata ? pgdata : PGDATA_PARENT,
+		  "limit and its replicas. If you start it without the cluster, use the last "
+		  "primary's copy, and drop the slots, or their WAL fills the "
+		  "disk:", *pgdata ? pgdata : PGDATA_PARENT,
 		  *pgdata ? "" : package->name);
 	fputs("    SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots "
 	      "WHERE slot_name ~ '^tocsin_';\n", stderr);
@@ -55,7 +55,8 @@ static void service_warn(const struct conf *conf, const struct conf_package *pac
 		database_warn(conf, package, service);
 	if (guest)
 		cmd_error("warning: nothing keeps libvirt from starting the guest %s on two nodes "
-			  "now, which would destroy its disks; see removing.rst, Virtual machines",
+			  "now, which would destroy its disks; undefine it on all nodes but one, "
+			  "as installation.rst describes",
 			  conf_service_param(conf, package, service, guest));
 }
 
@@ -81,7 +82,7 @@ static void tagged_group_warn(const struct lvm_vg *group, const char *tag)
 	cmd_error("warning: volume group %s still belongs to the deleted cluster, so LVM hides it. "
 		  "The following commands, on this node, open it to every host that sees its "
 		  "disks. Nothing then keeps two hosts from mounting a volume, which destroys its "
-		  "file system; see removing.rst, Volume groups.", group->name);
+		  "file system.", group->name);
 	if (*group->system_id)
 		fprintf(stderr, "    vgchange -y --systemid '' %s --config "
 			"'global/system_id_source=\"lvmlocal\" local/system_id=\"%s\"'\n",
@@ -102,7 +103,7 @@ static void group_warn(const struct deletion *deletion, const struct conf_packag
 			  "there: cmvgchange -c n %s", name, name);
 	else
 		cmd_error("warning: LVM hides volume group %s from all hosts while the group is "
-			  "cluster-aware; see removing.rst, Volume groups", name);
+			  "cluster-aware; see installation.rst", name);
 }
 
 static void drbd_warn(const struct conf *conf, const struct conf_package *package)
@@ -113,7 +114,7 @@ static void drbd_warn(const struct conf *conf, const struct conf_package *packag
 		return;
 	cmd_error("warning: DRBD resource %s relies on the cluster, and stops writing when it "
 		  "loses its peer. Before you use it without a package, remove the options fencing "
-		  "and fence-peer from its file on both nodes; see removing.rst, DRBD", name);
+		  "and fence-peer from its file on both nodes", name);
 }
 
 static void mount_point_warn(const struct deletion *deletion, const struct conf_package *package,
@@ -156,8 +157,8 @@ static void packages_warn(const struct deletion *deletion)
 	}
 	if (reserves && deletion->unchecked)
 		cmd_error("warning: if the last node that used a shared disk has crashed, its "
-			  "reservation still refuses the writes of all other hosts; see "
-			  "removing.rst, After a crash");
+			  "reservation still refuses the writes of all other hosts; when no host "
+			  "uses the disk, run cmpr clear -f DEVICE");
 }
 
 void cmd_remains_of_packages(const struct cmd_conf *run)

@@ -20,7 +20,7 @@ static const struct cmd_help help = {
 	"node keeps its key, and its configuration as /etc/tocsin/cmclconfig.retired.\n"
 	"For that all nodes must answer; remove a dead one with cmapplyconf first.\n"
 	"The applications' data stay as they are. Warnings name what you must change before\n"
-	"you use the data without the cluster; see removing.rst.\n\n"
+	"you use the data without the cluster.\n\n"
 	"  -p PACKAGE  delete this package; may be repeated\n"
 	"  -c CLUSTER  fail unless this is the cluster's name\n"
 	"  --all-nodes\n"

@@ -13,7 +13,8 @@ static const struct cmd_help help = {
 	"Reads the flight recorder of tocsin.ko out of a crash dump (ELF, or as\n"
 	"makedumpfile compresses it; also flattened, as Debian writes them) and says\n"
 	"why the node went down. The first line is the verdict: \"TOC\" (transfer of\n"
-	"control) means that tocsin.ko reset the node. No debug symbols are needed.\n\n"
+	"control) means that tocsin.ko reset the node. No debug symbols are needed.\n"
+	"It cannot read from a pipe. makedumpfile's dump levels up to 31 keep the recorder.\n\n"
 	"  --live   read the recorder of this running node instead\n"
 	"  -a       all events, not only the last 30 that matter\n"
 	"  --json   one JSON object\n",

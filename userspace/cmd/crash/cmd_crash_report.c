@@ -176,7 +176,7 @@ static void print_margin(FILE *out, const struct recorder_header *header, u64 la
 {
 	if (header->toc_margin_ns && late_ns > header->toc_margin_ns)
 		fprintf(out, ", more than TOC_MARGIN, %.0f ms: the peers may have taken over "
-			"earlier; see timing.rst, How much margin", ms(header->toc_margin_ns));
+			"earlier; see tocsin help TOC_MARGIN", ms(header->toc_margin_ns));
 }
 
 static void print_lateness(FILE *out, const struct recorder_header *header)

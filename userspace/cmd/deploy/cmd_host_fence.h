@@ -16,11 +16,12 @@ enum { CMD_FENCE_AGENT = 1100, CMD_FENCE_PARAM, CMD_FENCE_FILE };
 
 #define CMD_FENCE_HELP(indent) \
 	"  --fence-agent NAME\n" \
-	indent "the agent of a fence device, such as fence_ipmilan; see fencing.rst\n" \
+	indent "the agent of a fence device, such as fence_ipmilan; see two-nodes.rst\n" \
 	"  --fence-param NAME=VALUE\n" \
 	indent "a parameter of that agent; once for each\n" \
 	"  --fence-file FILE\n" \
 	indent "further parameters, one NAME=VALUE a line; use it for passwords.\n" \
+	indent "It may have comments; quote a value that has a blank before a #.\n" \
 	indent "Before the first -n these three apply to all nodes, and after a -n\n" \
 	indent "only to that node. A node that replaces the common agent gets none of\n" \
 	indent "the common parameters.\n"

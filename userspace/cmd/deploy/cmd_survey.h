@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The parts of cmquerycl. Each adds to one JSON report, which -f prints and from which the
- * cluster file is written (cluster-file.rst, Writing the cluster file).
+ * cluster file is written.
  */
 #ifndef TOCSIN_CMD_SURVEY_H
 #define TOCSIN_CMD_SURVEY_H

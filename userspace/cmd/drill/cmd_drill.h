@@ -2,7 +2,7 @@
 /*
  * The state of a drill, and what all its parts use.
  *
- * A step is a JSON object, as cmdrill --json prints it (drill.rst).
+ * A step is a JSON object, as cmdrill --json prints it (scripting.rst, Drills).
  */
 #ifndef TOCSIN_CMD_DRILL_H
 #define TOCSIN_CMD_DRILL_H

@@ -360,7 +360,7 @@ static const struct fault {
 	{ "data",
 	  "Both commands must use the package's address. If they do, let the service keep its "
 	  "data on the package's storage, under the same name on all nodes, and save each write "
-	  "before it answers; see drill.rst, Move data to the package's storage.",
+	  "before it answers; see operating.rst.",
 	  true },
 	{ "boot", "Read the node's console, and see not-joining.rst.", true },
 	{ "refused", "Remove that obstacle, or take the node out of the package's list.", true },

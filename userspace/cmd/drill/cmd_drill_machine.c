@@ -164,7 +164,8 @@ static bool switch_on(struct drill_fence *fence, const struct conf_node *node, u
 	}
 	drill_fail(fence->drill, "device", fence->node->name, "%s of %s does not switch on: %s",
 		   drill_device_name(fence, node, device), node->name, fence->drill->error);
-	return drill_fence_remedy(fence, "Run the agent by hand; see fencing.rst, Checks.");
+	return drill_fence_remedy(fence, "Run the agent by hand; see tocsin help "
+				  "fence_device_down.");
 }
 
 bool drill_machine_wake(struct drill_fence *fence, const struct conf_node *node, u8 device)

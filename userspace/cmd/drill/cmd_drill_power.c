@@ -211,12 +211,14 @@ static void off_watch(struct drill_fence *fence, u8 device, struct pulse *pulse)
 		drill_fail(drill, "device", name, "%s does not switch %s off: %s",
 			   drill_device_name(fence, fence->node, device), name,
 			   json_string_value(why));
-		drill_fence_remedy(fence, "Run the agent by hand; see fencing.rst, Checks.");
+		drill_fence_remedy(fence, "Run the agent by hand; see tocsin help "
+				   "fence_device_down.");
 	} else if (!is_still(pulse)) {
 		drill_fail(drill, "wrong_machine", name, "%s has confirmed off, but %s runs on",
 			   drill_device_name(fence, fence->node, device), name);
 		drill_fence_remedy(fence, "Correct its FENCE_PARAM lines. A machine with two power "
-				   "supplies needs a line plug= for each outlet; see fencing.rst.");
+				   "supplies needs a line plug= for each outlet; see tocsin help "
+				   "FENCE_PARAM.");
 	}
 }
 

@@ -13,7 +13,10 @@ static const struct cmd_help help = {
 	.text =
 	"Says what the cluster would do in a saved state: the output of\n"
 	"cmviewcl -v -f line, which you may edit. It uses the code that decides in the\n"
-	"cluster, needs no cluster itself, and assumes that all starts and halts succeed.\n\n"
+	"cluster, needs no cluster itself, and assumes that all starts and halts succeed.\n"
+	"It takes all scores of replicas for equal, so the cluster may choose another primary.\n\n"
+	"You may edit a node's status, standby, subnets, capacities and resources, and a\n"
+	"package's owner, autorun, switching, priority, policies, weights and dependencies.\n\n"
 	"  -n NODE  this node fails; may be repeated\n"
 	"  -o FILE  write the answer there\n"
 	"  -v       list the packages that stay as they are, too\n",

@@ -91,7 +91,7 @@ int cluster_status(json_t **status);
 
 /*
  * Return: the arguments for a status that need list only these packages, and those that are tied to
- * them (local-sockets.rst). Its cost does not grow with the other packages.
+ * them. Its cost does not grow with the other packages.
  */
 json_t *cluster_only_these(char *const *packages, int count);
 json_t *cluster_only(const char *package);

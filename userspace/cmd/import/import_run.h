@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* From a CIB to files and a report, all in memory. from-pacemaker.rst has the rules. */
+/* From a CIB to files and a report, all in memory. */
 #ifndef TOCSIN_IMPORT_RUN_H
 #define TOCSIN_IMPORT_RUN_H
 

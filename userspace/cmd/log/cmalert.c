@@ -16,7 +16,7 @@ static const struct cmd_help help = {
 	.text =
 	"Shows who gets the cluster's alerts, which node sends them, and which ones wait for\n"
 	"another attempt. ALERT_COMMAND and ALERT_MAIL_ID in the cluster file, and email_id in a\n"
-	"package file, turn alerts on; see alerts.rst.\n\n"
+	"package file, turn alerts on.\n\n"
 	"  --test      send a test alert by mail and by the command, and say how that went\n"
 	"  -n NODE     send it from that node (default: here)\n"
 	"  -a          send one from each node; any of them may become the sender\n"
@@ -165,7 +165,7 @@ static int test_nodes(const struct conf *conf, const json_t *settings, const cha
 static int run(bool testing, const char *node, const char *package)
 {
 	static const char off[] = "the cluster file has neither ALERT_COMMAND nor ALERT_MAIL_ID, "
-				  "and no package has an email_id; see alerts.rst";
+				  "and no package has an email_id; see tocsin help ALERT_COMMAND";
 	json_auto_t *settings = NULL;
 	struct conf *conf;
 	int code = cmd_conf_installed(&conf);

@@ -7,7 +7,7 @@
 
 /**
  * cmd_events_ask - ask nodes what their journals have
- * @args: of "cluster-events" (local-sockets.rst), taken over; an empty list of nodes: this
+ * @args: of "cluster-events" (cmclconfd_events.h), taken over; an empty list of nodes: this
  *	one, which need not be configured
  * @nodes: a list of {"name", "events"} or {"name", "error"}; the caller drops it
  * Return: CMD_OK, or CMD_FAILED after a message.

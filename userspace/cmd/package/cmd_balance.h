@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The packages of cmmakepkg --checks-of and --read-only-of (balancers.rst). */
+/* The packages of cmmakepkg --checks-of and --read-only-of (postgresql.rst). */
 #ifndef TOCSIN_CMD_BALANCE_H
 #define TOCSIN_CMD_BALANCE_H
 

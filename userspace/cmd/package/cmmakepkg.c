@@ -40,7 +40,7 @@ static const struct cmd_help help = {
 	"  --primary-of PACKAGE\n"
 	"                      this package promotes one of that package's replicas\n"
 	"  --checks-of PACKAGE\n"
-	"                      this package checks those replicas; see balancers.rst\n"
+	"                      this package checks those replicas; see postgresql.rst\n"
 	"  --listen PORT       it answers load balancers on this port, as Patroni does on 8008\n"
 	"  --lag SIZE          it allows a read-only address this lag; default: 16MB\n"
 	"  --read-only-of PACKAGE\n"

@@ -37,7 +37,7 @@ static const struct cmd_help help = {
 	.examples =
 	"  cmdo uname -r\n"
 	"  cmdo -n n2 -n n3 'apt-get install -y nginx && mkdir -p /srv/web'\n"
-	"  cmdo --rolling --reboot 'apt-get update && apt-get -y upgrade'\n",
+	"  cmdo --rolling --reboot 'apt-get update && apt-get -y --with-new-pkgs upgrade'\n",
 };
 
 struct work {

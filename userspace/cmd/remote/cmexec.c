@@ -14,6 +14,8 @@ static const struct cmd_help help = {
 	"Several words are a program and its arguments, which no shell reads again. A single\n"
 	"word is a line for /bin/sh. The command starts in /, without input or terminal. Ctrl-C\n"
 	"ends it. The options may also stand behind NODE.\n\n"
+	"If the calling node fails, the command is ended, too; start long work with\n"
+	"systemd-run.\n\n"
 	"  -o FILE     write the command's standard output to FILE on this node\n"
 	"  -t SECONDS  end the command after this time\n\n"
 	"Exit status: that of the command; 2 wrong options; 124 ended by -t; 255 the command\n"

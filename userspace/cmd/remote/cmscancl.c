@@ -21,8 +21,8 @@ static const struct cmd_help help = {
 	.usage = "[-n NODE]... [--private] [-s | -o FILE]",
 	.text =
 	"Collects what a bug report needs from all nodes into one archive: versions, status,\n"
-	"configuration, networks, disks and events. The key and the tokens are not collected;\n"
-	"see files.rst. It changes nothing. Only root may use it.\n\n"
+	"configuration, networks, disks and events. The key and the tokens are not collected.\n"
+	"It changes nothing. Only root may use it.\n\n"
 	"  -n NODE    only from this node; may be repeated\n"
 	"  -o FILE    the archive, tar with gzip; default: tocsin-CLUSTER-TIME.tar.gz\n"
 	"  -s         print the same as text instead\n"

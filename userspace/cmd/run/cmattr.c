@@ -23,6 +23,9 @@ static const struct cmd_help help = {
 	.text =
 	"Lists, prints, sets or deletes the attributes in which the agents of replicas keep\n"
 	"their scores and states. A wrong change can get a stale replica promoted.\n\n"
+	"A cluster has up to 512 attributes, of which 96 are reserved for scores and for Tocsin.\n"
+	"Package, name and value may have 170 bytes together. A transient attribute of a node is\n"
+	"deleted when the package starts there.\n\n"
 	"  -p PACKAGE   the package that they belong to, or a scope such as drbd:r0\n"
 	"  -n NODE      the node that they are about; without it, the whole cluster\n"
 	"  -d           delete the attribute\n"
@@ -33,7 +36,7 @@ static const struct cmd_help help = {
 	"               node that is away may have newer ones; the newest data may be lost\n",
 	.examples =
 	"  cmattr -p db\n"
-	"  cmattr -p db -n node2 master-db_pg=1001\n",
+	"  cmattr -p db -n node2 master-db_postgresql=1\n",
 };
 
 enum { STDIN = 300, TRANSIENT, IF, GO_ON };

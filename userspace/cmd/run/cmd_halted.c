@@ -114,8 +114,8 @@ int cmd_catch_up(const char *change)
 		code = cmd_error("%s", json_string_value(reply));
 	else if (json_is_true(json_object_get(reply, "removed")))
 		code = cmd_error("this node was removed from the cluster, as the newer "
-				 "configuration of node %s shows; reconfiguration.rst says how to "
-				 "add it again", from);
+				 "configuration of node %s shows; to add it again, run tocsin add "
+				 "NODE on a member", from);
 	else if (from)
 		fprintf(stderr, "%s: this node had an older configuration; generation %lld was "
 			"fetched from node %s\n", cmd_name,

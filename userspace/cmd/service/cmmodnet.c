@@ -20,7 +20,8 @@ static const struct cmd_help help = {
 	.text =
 	"Adds or removes a relocatable address on this node. An address that a package's\n"
 	"script adds belongs to that package: it is watched, and removed with it.\n"
-	"With -d the cluster treats an interface of this node as failed, until -e.\n\n"
+	"With -d the cluster treats an interface of this node as failed, until -e.\n"
+	"Its link stays up, so heartbeats still use it.\n\n"
 	"  -a          add the address to the interface that carries SUBNET\n"
 	"  -r          remove it\n"
 	"  -t          only test whether it could be added\n"

@@ -15,7 +15,7 @@
 static const struct cmd_help help = {
 	.usage = "check [DEVICE]\n[-f] reset [DEVICE]",
 	.text =
-	"Checks or resets the cluster's lock LUN, as this node sees it (lock-lun.rst). DEVICE\n"
+	"Checks or resets the cluster's lock LUN, as this node sees it. DEVICE\n"
 	"must be this node's CLUSTER_LOCK_LUN, which is the default.\n\n"
 	"  check   read it, and see that the nodes read each other's fresh writes; exit with\n"
 	"          1 if it is unfit, read-only, empty, damaged, or a copy on some node.\n"
@@ -46,7 +46,8 @@ static int place_find(struct lock_place *place, const char *given)
 	found = lock_place_find(place, conf, cluster_self());
 	free(conf);
 	if (!found)
-		return cmd_error("this node has no CLUSTER_LOCK_LUN; see lock-lun.rst");
+		return cmd_error("this node has no CLUSTER_LOCK_LUN; see tocsin help "
+				 "CLUSTER_LOCK_LUN");
 	if (given && !is_same_device(given, place->path))
 		return cmd_error("the lock LUN of this node is %s, not %s", place->path, given);
 	return CMD_OK;
@@ -74,7 +75,7 @@ static void sharing_print(const json_t *result, bool votes)
 		printf("it is shared: all nodes read each other's fresh writes\n");
 	if (!votes)
 		cmd_error("warning: it breaks no tie for this node until that is a member and sees "
-			  "the other members' writes on it; see lock-lun.rst");
+			  "the other members' writes on it; see tocsin help lock_lun_down");
 }
 
 static int check(const struct lock_place *place)

@@ -14,7 +14,7 @@
 static const struct cmd_help help = {
 	.usage = "[-f] --go-on RESOURCE\n--fence-peer",
 	.text =
-	"Decides which node has the data of a package's DRBD resource (drbd.rst).\n\n"
+	"Decides which node has the data of a package's DRBD resource.\n\n"
 	"  --go-on       declare this node's disk the current one, so that the package\n"
 	"                can start here. Writes that only the other node has are lost:\n"
 	"                its disk is overwritten when it returns\n"

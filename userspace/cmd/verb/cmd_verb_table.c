@@ -65,6 +65,8 @@ const struct cmd_verb cmd_verbs[] = {
 	"  -v         say what is done\n"
 	"  --enable   only enable AUTO_RUN, or with NODE that node, also while the package runs\n"
 	"             elsewhere. It calls cmmodpkg -e, and does not wait for a start\n"
+	"  --bring-back\n"
+	"             with nodes: then move back the packages that left for the standby\n"
 	"  --cluster  start the whole cluster; it calls cmruncl, and takes its options, too\n",
 	.examples =
 	"  tocsin start web   after tocsin stop web, or after you have repaired web\n"
@@ -75,12 +77,17 @@ const struct cmd_verb cmd_verbs[] = {
 	.usage = "[-tv] PACKAGE... [NODE]\n[-ftv] NODE...\n[-ftv] --cluster",
 	.text =
 	"Halts packages, and those that depend on them. They stay halted until tocsin start,\n"
-	"or until the whole cluster is halted and started. It calls cmhaltpkg, or with only\n"
-	"nodes cmhaltnode, and takes their other options, too.\n"
+	"also when the cluster restarts. It calls cmhaltpkg, or with only nodes cmhaltnode,\n"
+	"and takes their other options, too.\n"
 	"\n"
+	"  -d         detach the packages of the nodes or the cluster: they keep running,\n"
+	"             unmonitored, until their node rejoins\n"
 	"  -f         move the packages of the nodes away first, or halt those of the cluster\n"
 	"  -t         only say what would happen\n"
 	"  -v         say what is done\n"
+	"  --abandon  count the package as halted; if a part of it is left, it runs twice.\n"
+	"             After a failed halt, first end all of it by hand. If it is detached,\n"
+	"             first power its node off\n"
 	"  --cluster  halt the whole cluster, with cmhaltcl\n",
 	.examples =
 	"  tocsin stop web    the same as cmhaltpkg web\n"
@@ -228,7 +235,10 @@ const struct cmd_verb cmd_verbs[] = {
 	"  --no-restart  leave running packages as they are until their next start\n",
 	.examples =
 	"  tocsin edit web\n"
-	"  tocsin edit --set node_name+=n3 web\n",
+	"  tocsin edit --set node_name+=n3 web\n"
+	"  tocsin edit --set node_name=n2 --set node_name=n1 web   replaces the whole list\n"
+	"  tocsin edit --set web-a:service_restart=3 web           one of several services\n"
+	"  tocsin edit --set n1:eth1:HEARTBEAT_IP=10.1.0.1         a block inside a block\n",
 	} },
 	{ "undo", "take back the last change of the configuration",
 	  " --if-generation ", verb_undo, .help = {
@@ -317,7 +327,7 @@ const struct cmd_verb cmd_verbs[] = {
 	"  --status    show how far the run is\n"
 	"  --abort     give an unfinished run up; a node in standby stays so\n",
 	.examples =
-	"  tocsin patch --reboot 'apt-get update && apt-get -y upgrade'\n",
+	"  tocsin patch --reboot 'apt-get update && apt-get -y --with-new-pkgs upgrade'\n",
 	}, .runs_program = true },
 	{ "deploy", "make a running cluster of installed machines",
 	  " -c -n -q -L -w --pause --admin --certificates --restore --replace --sudo "

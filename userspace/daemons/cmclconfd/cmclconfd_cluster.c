@@ -91,6 +91,7 @@ static bool may_ask(const struct ipc_request *request, const char *op, const jso
 	return clconfd_role_given(op, inner);
 }
 
+/* {node, op, args} -> the answer of that node's cmclconfd */
 static void op_node_call(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct clconfd *daemon = arg;
@@ -157,6 +158,7 @@ static void run_silent(struct ipc_job *job)
 	job->result = utf8_pack("{s:o}", "nodes", nodes);
 }
 
+/* {} -> {nodes: {name: why}} that are no members and accept no connection */
 static void op_silent(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct ipc_job job = {
@@ -217,6 +219,7 @@ out:
 	free(calls);
 }
 
+/* {nodes: [{name, addresses, probe?}], facts} -> {nodes: [{name, facts | error}]} */
 static void op_survey(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct ipc_job job = {

@@ -44,6 +44,7 @@
 #include <base/version.h>
 #include <installed/installed_kmod.h>
 
+/* {version_only?, upload?} -> clconfd_state() and {detached, module_error?, upload?, checksum?} */
 static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 {
 	const struct clconfd *daemon = arg;
@@ -62,6 +63,7 @@ static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 	ipc_reply_result(request, state);
 }
 
+/* {facts?: [kind]} -> clconfd_state(), each kind of clconfd_providers, and {late, failed} */
 static void op_gather(struct ipc_request *request, json_t *args, void *arg)
 {
 	clconfd_gather(arg, request, args, clconfd_state(arg));
@@ -119,6 +121,7 @@ static void run_verify(struct ipc_job *job)
 				json_object_size(accounts) ? clconfd_accounts_local() : NULL);
 }
 
+/* {id, changed_and?, applying?, returning?, version?} -> {faults, accounts, local_accounts} */
 static void op_verify(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct ipc_job job = { .arg = arg, .request = request, .args = args, .run = run_verify };
@@ -174,8 +177,7 @@ static bool is_free(struct clconfd *daemon, struct ipc_request *request)
 		return true;
 	clconfd_resolve_now(daemon);
 	ipc_reply_error(request, EBUSY, "another change, by node %s, is not finished; try again "
-			"in some seconds, and if that node is lost see reconfiguration.rst, If a "
-			"node fails during a change",
+			"in some seconds, and if that node is lost see reconfiguration.rst",
 			*staged.coordinator ? staged.coordinator : "?");
 	return false;
 }
@@ -204,6 +206,7 @@ static bool fits_here(struct clconfd *daemon, struct ipc_request *request,
 	return true;
 }
 
+/* {id, coordinator, powered_off?, optional?: a bit for each node that is no member} -> {sha256} */
 static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct clconfd *daemon = arg;
@@ -246,6 +249,7 @@ static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 	clconfd_upload_drop(upload);
 }
 
+/* {id, origin}: install what "prepare" has written. "abort" {id} discards it. */
 static void op_commit(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct clconfd *daemon = arg;
@@ -285,6 +289,7 @@ static void op_abort(struct ipc_request *request, json_t *args, void *arg)
 	ipc_reply_result(request, json_object());
 }
 
+/* {cluster_id}: move the installed configuration aside. */
 static void op_retire(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct clconfd *daemon = arg;
@@ -314,6 +319,7 @@ static void op_retire(struct ipc_request *request, json_t *args, void *arg)
 		ipc_reply_result(request, json_object());
 }
 
+/* {offset} -> {generation, size, data in hexadecimal} of the installed configuration */
 static void op_get(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct clconfd *daemon = arg;
@@ -432,6 +438,7 @@ static void run_cmtaped(struct ipc_job *job)
 	run_relay(job, "cmtaped");
 }
 
+/* {op, args, as?} -> cmcld's answer. Likewise "cmlvmd" (status, witness), "cmtaped" (status). */
 static void op_cmcld(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct ipc_job job = {

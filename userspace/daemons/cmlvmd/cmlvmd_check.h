@@ -4,7 +4,10 @@
 
 #include "cmlvmd.h"
 
-/* The request "check" (local-sockets.rst). */
+/*
+ * "check" {vg | device, read?} -> {active, reserved, unconfirmed, taken, why}. With @read, LVM
+ * reads the disks, which adds {complete, usable}.
+ */
 void lvmd_check(struct ipc_job *job);
 
 #endif

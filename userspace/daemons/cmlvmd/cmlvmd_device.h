@@ -19,7 +19,7 @@ struct lvmd_device {
 /* @name: a path, or UUID=, LABEL= and so on. Return: for free(); NULL: it is no block device. */
 struct lvmd_device *lvmd_device_find(const struct lvmd *daemon, const char *name);
 
-/* Jobs; see local-sockets.rst. */
+/* The jobs of the requests in cmlvmd_ops.c. */
 void lvmd_device_hold(struct ipc_job *job);
 void lvmd_devices_release(struct ipc_job *job);
 

@@ -81,7 +81,7 @@ static void examine_proof(struct exam *exam, const struct scsi_disk *disk)
 
 /*
  * Queued requests end with a reset and wait behind the gates, so no takeover wait has to outlast
- * them.  But they hold up a halt (reservations.rst, How long multipath may queue).
+ * them.  But they hold up a halt (storage.rst, Several paths).
  */
 static void examine_queueing(const struct exam *exam, const struct scsi_disk *disk,
 			     const struct scsi_multipath *settings)

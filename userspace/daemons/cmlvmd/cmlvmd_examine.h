@@ -5,7 +5,11 @@
 
 #include "cmlvmd.h"
 
-/* A job; see local-sockets.rst.  It changes nothing, and works on a node that is in no cluster. */
+/*
+ * "examine" {keyword, name, reserves, alone, isolates, wait_s} -> {warnings, fatal}, and numbers of
+ * disks: {reservable, unreservable, confirmed, unshared}. @alone: only fs_name names the disks. A
+ * job; it changes nothing, and works on a node that is in no cluster.
+ */
 void lvmd_examine(struct ipc_job *job);
 
 #endif

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The requests of the socket; see local-sockets.rst. */
+/* The requests of the socket. Unless noted, they take {vg} and answer {message}. */
 #include "cmlvmd_check.h"
 #include "cmlvmd_device.h"
 #include "cmlvmd_drbd.h"
@@ -163,6 +163,11 @@ static bool refuse(struct ipc_request *request, bool good, const char *expected)
 	return !good;
 }
 
+/*
+ * {vg, for, mode: exclusive or read_only, accept_stale?, discard?: [disk]}. @vg may be drbd:NAME,
+ * or the path of an array or LUKS volume with {sources?, key_file?}. EBUSY: another node holds it;
+ * EPERM: not cluster-aware; ENODEV: no disk answers; ESTALE: a mirror's legs may be stale.
+ */
 static void op_activate(struct ipc_request *request, json_t *args, void *arg)
 {
 	const char *mode = json_string_value(json_object_get(args, "mode"));
@@ -174,12 +179,14 @@ static void op_activate(struct ipc_request *request, json_t *args, void *arg)
 		start(request, args, arg, is_layer(args) ? lvmd_layer_activate : activate);
 }
 
+/* {vg, force?}. EBUSY: in use; EALREADY: inactive, and no @force. */
 static void op_deactivate(struct ipc_request *request, json_t *args, void *arg)
 {
 	if (!refuse(request, is_text(args, "vg"), "vg, and force: true or false"))
 		start(request, args, arg, is_layer(args) ? lvmd_layer_deactivate : deactivate);
 }
 
+/* Activate without a hold, for the paused guest of a migration. "discard" undoes it. */
 static void op_receive(struct ipc_request *request, json_t *args, void *arg)
 {
 	if (!refuse(request, is_text(args, "vg"), "vg"))
@@ -192,6 +199,7 @@ static void op_discard(struct ipc_request *request, json_t *args, void *arg)
 		start(request, args, arg, discard);
 }
 
+/* {vg, disks?: new ones}. EPERM: not active here; ENODEV: disks are still missing. */
 static void op_repair(struct ipc_request *request, json_t *args, void *arg)
 {
 	if (!refuse(request, is_text(args, "vg") && are_disks(args, "disks"),
@@ -207,6 +215,7 @@ static void op_aware(struct ipc_request *request, json_t *args, void *arg)
 		start(request, args, arg, aware);
 }
 
+/* "reserve" and "unreserve" {device, for}. EOPNOTSUPP: the disk takes no reservation. */
 static void op_reserve(struct ipc_request *request, json_t *args, void *arg)
 {
 	if (!refuse(request, is_text(args, "device") && is_text(args, "for"), "device, for"))
@@ -225,6 +234,7 @@ static void op_check(struct ipc_request *request, json_t *args, void *arg)
 		start(request, args, arg, lvmd_check);
 }
 
+/* {name: of fs_name, package}. It also reserves the disk, if that qualifies. */
 static void op_hold_device(struct ipc_request *request, json_t *args, void *arg)
 {
 	if (!refuse(request, is_text(args, "name") && is_text(args, "package"), "name, package"))
@@ -237,6 +247,7 @@ static void op_release_devices(struct ipc_request *request, json_t *args, void *
 		start(request, args, arg, lvmd_devices_release);
 }
 
+/* {name, package, keep: devices whose disks stay held}; "release-devices" {package}: all. */
 static void op_release_device(struct ipc_request *request, json_t *args, void *arg)
 {
 	bool good = is_text(args, "name") && is_text(args, "package") &&
@@ -259,18 +270,21 @@ static bool is_resource(const json_t *args)
 	return name && name[0] && name[0] != '-' && strlen(name) <= CONF_DRBD_NAME_MAX;
 }
 
+/* {resource}: record that only this node, its holder, has the newest data. */
 static void op_drbd_fence(struct ipc_request *request, json_t *args, void *arg)
 {
 	if (!refuse(request, is_resource(args), "resource: a name of up to 32 characters"))
 		start(request, args, arg, lvmd_drbd_fence);
 }
 
+/* {resource}: the same against a record for another node. ENODATA: no complete copy here. */
 static void op_drbd_go_on(struct ipc_request *request, json_t *args, void *arg)
 {
 	if (!refuse(request, is_resource(args), "resource: a name of up to 32 characters"))
 		start(request, args, arg, lvmd_drbd_go_on);
 }
 
+/* {} -> {vgs, disks, layers, mirrors, unshared, hanging}, without access to a disk */
 static void op_status(struct ipc_request *request, json_t *args, void *arg)
 {
 	start(request, args, arg, lvmd_status);

@@ -2,7 +2,10 @@
 /*
  * The one decision whether a disk counts as reserved: for the status, the takeover wait and the
  * disk gate.  A target may accept a reservation and not share it with the targets of the other
- * nodes, so those nodes must have seen it (reservations.rst, Confirmation by the other nodes).
+ * nodes, so those nodes must have seen it.
+ *
+ * The others only read the reservation, and know the disk by its WWID. Nobody tries whether it
+ * refuses a write, and with native NVMe multipath only the kernel's chosen path is read.
  *
  * Context: any thread. No function waits for a disk or a node.
  */

@@ -13,7 +13,7 @@
 #define LVMD_ABSENT	"absent"	/* this node has no disk of that identity */
 #define LVMD_SILENT	"silent"
 
-/* The handler; in the loop. */
+/* {key, disks: WWIDs} -> {disks: seen, unshared, absent or silent for each}; in the loop. */
 void lvmd_witness(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

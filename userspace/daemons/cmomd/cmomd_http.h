@@ -112,7 +112,7 @@ void omd_reply_json(struct omd_call *call, int status, json_t *json);
 
 /**
  * omd_reply_error - {"error", "code", "remedy"}
- * @code: an errno as in local-sockets.rst; @remedy: what to do, or NULL
+ * @code: an errno as in scripting.rst, Errors; @remedy: what to do, or NULL
  */
 void omd_reply_error(struct omd_call *call, int status, int code, const char *remedy,
 		     const char *format, ...) __attribute__((format(printf, 5, 6)));

@@ -35,7 +35,7 @@ static int read_pem(const char *path, char **out)
 
 	if (size >= 0)
 		return 0;
-	omd_log(BASE_LOG_ERROR, "%s: %s; HTTPS needs it (web-page.rst, From other hosts)",
+	omd_log(BASE_LOG_ERROR, "%s: %s; HTTPS needs it; run cmom setup",
 		path, base_file_error((int)size));
 	return (int)size;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * query: chooses, orders and cuts a list of JSON objects, as a client has asked
- * (web-page.rst has the language).
+ * (http-api.rst has the language).
  *
  *	where	FIELD=VALUE; also != ~ (contains) < > <= >= ; several: all must hold
  *	fields	names, comma-separated: only these are answered

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What is known of the cluster, as one JSON object that never changes once it is made: each
- * piece of news makes a new one.  No I/O, no clock; texts are those of local-sockets.rst.
+ * piece of news makes a new one.  No I/O, no clock; texts are those of status.rst.
  *
  *	self	  this node's name
  *	cmcld	  it answers

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The requests of the socket; see local-sockets.rst. */
+/* The requests of the socket. A drive is given by its name or serial number. */
 #include "cmtaped_work.h"
 
 static const char *argument(const struct ipc_job *job, const char *name)
@@ -159,6 +159,7 @@ static size_t text_length(const json_t *args, const char *name)
 	return json_is_string(text) ? json_string_length(text) : 0;
 }
 
+/* {drive, for} -> {message, device, protected, note?}. EBUSY: claimed for somebody else. */
 static void op_claim(struct ipc_request *request, json_t *args, void *arg)
 {
 	size_t what_for = text_length(args, "for");
@@ -170,6 +171,7 @@ static void op_claim(struct ipc_request *request, json_t *args, void *arg)
 		start(request, args, arg, claim);
 }
 
+/* {drive, for?, force?} -> {message}. EALREADY: not claimed here; EPERM: for another user. */
 static void op_release(struct ipc_request *request, json_t *args, void *arg)
 {
 	if (!text_length(args, "drive"))
@@ -179,6 +181,7 @@ static void op_release(struct ipc_request *request, json_t *args, void *arg)
 		start(request, args, arg, release);
 }
 
+/* {} -> {drives, cmcld, hanging}, without access to a drive */
 static void op_status(struct ipc_request *request, json_t *args, void *arg)
 {
 	start(request, args, arg, taped_status);

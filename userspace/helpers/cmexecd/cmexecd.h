@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * cmexecd does on one node what cmcp, cmsync, cmcompare, cmexec, cmdo and cmscancl ask for.
- * Requests come from this node's cmclconfd: local-sockets.rst, Requests to cmexecd.
+ * Requests come from this node's cmclconfd. Paths, names, arguments, data and digests in them are
+ * hexadecimal, so any bytes arrive unchanged. The client chooses the id of a command or copy.
  *
  * The event loop follows commands. Whatever touches a file runs in a job, since a disk may hang.
  */
@@ -31,7 +32,9 @@ struct execd {
 
 /* ---- cmexecd_run.c: commands ---- */
 
+/* "start" {id, argv, by} -> {}; "stop" {id} -> {} */
 void execd_start(struct ipc_request *request, json_t *args, void *arg);
+/* {id, stdout, stderr: bytes the client has} -> {stdout, stderr: the next ones, code?} */
 void execd_output(struct ipc_request *request, json_t *args, void *arg);
 void execd_stop(struct ipc_request *request, json_t *args, void *arg);
 /* Once a second. Return: how many there are. */
@@ -72,14 +75,18 @@ int execd_label_set(const struct ipc_job *job, const struct execd_place *place, 
 
 /* ---- cmexecd_list.c, cmexecd_put.c: files ---- */
 
+/* {path, recursive, follow, digests, for_all} -> {path, entries} */
 void execd_list(struct ipc_request *request, json_t *args, void *arg);
+/* {path, name, offset, size} -> {data} */
 void execd_get(struct ipc_request *request, json_t *args, void *arg);
+/* {id, path, same_path, offset, data, by} and an entry -> {}. The last piece renames the file. */
 void execd_put(struct ipc_request *request, json_t *args, void *arg);
 /* Once a second. Return: how many copies are under way. */
 unsigned int execd_puts_tend(u64 now_ns);
 
 /* ---- cmexecd_rolling.c ---- */
 
+/* {record} saves the progress of cmdo --rolling; {} -> {record, boot, leads} */
 void execd_rolling(struct ipc_request *request, json_t *args, void *arg);
 /* Before the first request: write the run's summary again if a reboot has removed it. */
 void execd_rolling_recall(const struct execd *daemon);

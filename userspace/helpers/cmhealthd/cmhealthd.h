@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Health checks and the read-only address (balancers.rst). */
+/* Health checks and the read-only address (postgresql.rst, Load balancers and readers). */
 #ifndef CMHEALTHD_H
 #define CMHEALTHD_H
 

@@ -2,6 +2,9 @@
 /*
  * What is known of the replica.  Its role is read for each request, because a demote changes that
  * file before it calls the agent.  A thread asks cmcld for the rest, so no request waits for it.
+ *
+ * The state and the lag are those of the agent's last monitor, so a server that hangs passes until
+ * the agent gives it up. Replicas pass only if their agent reports readable.
  */
 #include "cmhealthd.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Alerts (alerts.rst). Times are seconds since 1970, because they pass between nodes.
+ * Alerts (monitoring.rst). Times are seconds since 1970, because they pass between nodes.
  *
  * The book is what one sender leaves to the next, a JSON object:
  *

@@ -308,7 +308,7 @@ int assist_hello_fill(struct assist_message *hello, const struct conf *conf,
 /* How many relocatable addresses there are. */
 u32 assist_address_count(const struct conf *conf);
 
-/* ---- the environment of scripts and services: packages.rst ---- */
+/* ---- the environment of scripts and services: packages.rst, Scripts ---- */
 
 /* Where programs are looked for. */
 #define ASSIST_PATH	"/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What scripts and services find in their environment: packages.rst. */
+/* What scripts and services find in their environment: packages.rst, Scripts. */
 #include "assist_service.h"
 #include "assist_tag.h"
 

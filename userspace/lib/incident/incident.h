@@ -83,7 +83,7 @@ struct incident_query {
 	bool recent;
 };
 
-/* Return: the new list of incidents (local-sockets.rst), or NULL without memory. */
+/* Return: the new list of incidents (why-json.rst), or NULL without memory. */
 json_t *incident_list(const json_t *record, const struct incident_query *query);
 
 /**

@@ -2,7 +2,7 @@
 /*
  * A tally counts incidents whose details are gone, with their downtime. A series is the list of
  * the tallies for one cause and one package or node, the oldest first. @tallies is an object that
- * has all series. A tally is an item of "folded" in local-sockets.rst.
+ * has all series. A tally is an item of "folded" in why-json.rst.
  */
 #ifndef INCIDENT_TALLY_H
 #define INCIDENT_TALLY_H

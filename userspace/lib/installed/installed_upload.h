@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A binary configuration as the pieces of cmclconfd's request "stage" (local-sockets.rst). */
+/* A binary configuration as the pieces of cmclconfd's request "stage". */
 #ifndef TOCSIN_INSTALLED_UPLOAD_H
 #define TOCSIN_INSTALLED_UPLOAD_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* User modules installed on this host: toolkits.rst. */
+/* User modules installed on this host: agent-tools.rst, Writing a module. */
 #ifndef TOCSIN_MODULE_H
 #define TOCSIN_MODULE_H
 

@@ -1,7 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A barrier silently drops the traffic between an address of this node and its clients, on all
- * interfaces. network.rst, "The barrier", lists what passes. Needs CAP_NET_ADMIN.
+ * interfaces. Needs CAP_NET_ADMIN.
+ *
+ * These pass: traffic within the node, but for barrier_parties; TCP connections that the node opens
+ * from the address, and its UDP with the answers; packets that end a connection and carry no data;
+ * ARP, and ICMP but echo requests; for a primary, the nodes' own addresses, through which the
+ * replicas get their data. A container with its own network can still send.
  */
 #ifndef TOCSIN_BARRIER_H
 #define TOCSIN_BARRIER_H

@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * BPF programs that choose the source address for the sockets of a cgroup, at connect() and at a
- * sendmsg() of UDP. They change no route. network.rst, "The source address", lists the exceptions.
+ * sendmsg() of UDP. They change no route.
+ *
+ * They leave alone: what the main table routes through another interface; local, multicast,
+ * broadcast and link-local destinations; sockets with a chosen source or a fixed port; sockets that
+ * systemd or the kernel has opened. A unit's first connection can come before they are attached.
  */
 #ifndef TOCSIN_SOURCE_PROGRAM_H
 #define TOCSIN_SOURCE_PROGRAM_H

@@ -33,7 +33,7 @@ int attribute_write(const char *socket, const struct attribute *attribute,
 		    char why[ATTRIBUTE_WHY_MAX]);
 
 /**
- * attribute_read - the answer to the request "attributes" (local-sockets.rst)
+ * attribute_read - the answer to the request "attributes" (cmcld_server.c)
  * @scope: NULL: all
  * @seen: not NULL: wait up to @wait_ns for another answer than this one
  * Return: a table that is open, for the caller to drop; or NULL, and @why.

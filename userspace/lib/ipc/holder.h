@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * holder: a daemon asks cmcld for exclusive holds (local-sockets.rst: hold, release,
+ * holder: a daemon asks cmcld for exclusive holds (the requests hold, release,
  * holds).  cmcld decides who may have a thing.
  *
  * Context: the thread of a job, which hears progress and failure.

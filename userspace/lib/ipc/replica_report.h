@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What an agent reports about its replica (replicas.rst, Reports). cmservice reads it from
+ * What an agent reports about its replica (agent-tools.rst, Reports). cmservice reads it from
  * the agent's file and writes it into transient attributes of the node, from which cmcld reads it.
  * Part 0 is "RUN ROLE DIGEST TIMELINE LAG PROGRESS STATE DETAIL", with "-" for what is missing. The
  * other parts are the problem in pieces. The digest shows whether they belong together. That of a

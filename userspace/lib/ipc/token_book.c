@@ -26,8 +26,9 @@ static int record_compare(const void *left, const void *right)
 
 static int full(char error[TOKEN_ERROR_MAX])
 {
-	base_str_print(error, TOKEN_ERROR_MAX, "%d tokens and removed users are the limit; see "
-		       "security.rst, Tokens", TOKEN_BOOK_MAX);
+	base_str_print(error, TOKEN_ERROR_MAX, "%d tokens and removed users are the limit; to "
+		       "start again, delete /etc/tocsin/tokens and tokens.shared on all nodes "
+		       "while the cluster is halted", TOKEN_BOOK_MAX);
 	return -E2BIG;
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The lock LUN as a device (lock-lun.rst). */
+/* The lock LUN as a device (membership.rst, rule 20). */
 #ifndef TOCSIN_LOCK_H
 #define TOCSIN_LOCK_H
 

@@ -96,7 +96,7 @@ void lock_advice(const struct lock_place *place, int error, bool installed, char
 		 size_t size)
 {
 	if (error != -ENOMEDIUM && error != -EXDEV && error != -EBADMSG)
-		base_str_print(text, size, "see lock-lun.rst");
+		base_str_print(text, size, "see tocsin help lock_lun_down");
 	else if (installed)
 		base_str_print(text, size, "if it is the right device, run cmdisklock%s reset",
 			       error == -EXDEV ? " -f" : "");

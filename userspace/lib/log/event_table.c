@@ -20,9 +20,9 @@ static const struct event_kind event_kinds[] = {
 	{ "peer-silent", "7c8ee207118f42beb6000cfaf5062371", LOG_INFO,
 	  "peer, incarnation, age_ns",
 	  "@TOCSIN_NODE@ receives no heartbeats from node @TOCSIN_PEER@",
-	  "No heartbeat arrived on any path for a part of MEMBER_TIMEOUT (see timing.rst). That "
-	  "node has lost power, hangs, is cut off from the network, or gets no CPU time. The other "
-	  "members agree on a membership without it, unless it returns in time.",
+	  "No heartbeat arrived on any path for half of MEMBER_TIMEOUT. That node has lost power, "
+	  "hangs, is cut off from the network, or gets no CPU time. The other members agree on a "
+	  "membership without it, unless it returns in time.",
 	  "Check that node's console and its switch ports. tocsin why shows what happened next.",
 	  NULL },
 	{ "peer-gasp", "a7984711f83c40a5bd82978ebdc0c881", LOG_INFO,
@@ -76,7 +76,7 @@ static const struct event_kind event_kinds[] = {
 	  "asked first) or unknown (the quorum server has lost its state and must not vote yet). "
 	  "If the key lun is 1, the answer comes from a lock LUN.",
 	  "If the answer is refused, this node resets itself, as intended. If the answer is "
-	  "unknown, see quorum-server.rst.", NULL },
+	  "unknown, see tocsin help quorum_server_down.", NULL },
 	{ "no-quorum", "a1f97a0a6feb40a58281d009d21eb810", LOG_INFO,
 	  "votes, members",
 	  "@TOCSIN_NODE@ cannot form a cluster: @TOCSIN_VOTES@ of @TOCSIN_MEMBERS@ members "
@@ -101,9 +101,9 @@ static const struct event_kind event_kinds[] = {
 	{ "isolated", "ad6777b629d24c6fb0038e44589c5e9d", LOG_CRIT,
 	  "mode, timeout_ns",
 	  "@TOCSIN_NODE@ has no quorum, and waits for it",
-	  "The node's lease has ended, and the node waits up to ISOLATION_TIMEOUT (see "
-	  "isolation.rst). The key mode is gates (its packages are frozen and cut off from clients "
-	  "and shared disks) or idle (the node runs nothing).",
+	  "The node's lease has ended, and the node waits up to ISOLATION_TIMEOUT. The key mode is "
+	  "gates (its packages are frozen and cut off from clients and shared disks) or idle (the "
+	  "node runs nothing).",
 	  "Repair the heartbeat networks.", NULL },
 	{ "purge-begin", "3265696ea3d84f9693757212dcfa781e", LOG_CRIT,
 	  "why",
@@ -242,13 +242,12 @@ static const struct event_kind event_kinds[] = {
 	  "late_ns",
 	  "cmcld on @TOCSIN_NODE@ could not run for @TOCSIN_LATE_NS@ ns",
 	  "A real-time process or an overloaded host kept cmcld from the CPU.",
-	  "tocsin check -v prints a MEMBER_TIMEOUT that fits. See starvation.rst.", NULL },
+	  "tocsin check -v prints a MEMBER_TIMEOUT that fits.", NULL },
 	{ "kernel-waited", "df2786e0f17f407d923cf87a20b53c6d", LOG_INFO,
 	  "wait_ns",
 	  "The kernel kept cmcld on @TOCSIN_NODE@ waiting for @TOCSIN_WAIT_NS@ ns",
 	  "Requests to the kernel module took this long since cmcld's real-time thread last "
-	  "renewed the leases. Another thread renewed them meanwhile (see kernel-module.rst, "
-	  "Renewals).",
+	  "renewed the leases. Another thread renewed them meanwhile.",
 	  "Look for other programs that configure the network on that node, and read journalctl "
 	  "-k.", NULL },
 	{ .group = "Requests by administrators" },

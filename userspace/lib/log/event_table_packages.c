@@ -16,7 +16,7 @@ const struct event_kind event_package_kinds[] = {
 	  "Package @TOCSIN_PACKAGE@ on @TOCSIN_OWNER@: @TOCSIN_TEXT@",
 	  "The package's halt has waited for its storage until storage_halt_timeout expired. The "
 	  "key reset is 1 if the node resets itself.",
-	  "Repair the storage or its paths (see storage-failures.rst).", NULL },
+	  "Repair the storage or its paths (see tocsin help storage_failed).", NULL },
 	{ "package-why", "cb4f44ccc18748dd9ea581f4e313095d", LOG_INFO,
 	  "package, run, state, owner, reason, auto_run, lost, instance, target, by, primary, "
 	  "service, reset, stalled, limit, cause_bytes, enabled, text",
@@ -33,11 +33,11 @@ const struct event_kind event_package_kinds[] = {
 	  "retry, the key cause_bytes is its length until there.",
 	  "If the key auto_run is 0, fix the cause that the text names, then run tocsin start "
 	  "@TOCSIN_PACKAGE@. In state halt_aborted, first halt the package again or clean up by "
-	  "hand (see packages.rst, After a failed halt).", NULL },
+	  "hand (see tocsin help package_halt_failed).", NULL },
 	{ "package-recovery", "1ccaa5f4d45544dd97b0774a74a4fb0e", LOG_WARNING,
 	  "package, run, owner, step, text", "Package @TOCSIN_PACKAGE@: @TOCSIN_TEXT@",
 	  "A step of recovery_policy automatic: repeat, evacuate, reset, wait or retry.",
-	  "Run tocsin why @TOCSIN_PACKAGE@, and fix what has failed (see recovery.rst).", NULL },
+	  "Run tocsin why @TOCSIN_PACKAGE@, and fix what has failed.", NULL },
 	{ "package-output", "5aa14b180c4a47fea8f242d1e880de95", LOG_INFO,
 	  "package, run, peer, phase, text",
 	  "Package @TOCSIN_PACKAGE@ on @TOCSIN_PEER@: @TOCSIN_TEXT@",
@@ -93,7 +93,7 @@ const struct event_kind event_package_kinds[] = {
 	  "package, run, why",
 	  "Storage of package @TOCSIN_PACKAGE@ is down on @TOCSIN_NODE@: @TOCSIN_WHY@",
 	  "After a failed mount or reservation the package fails at once. After lost disks it "
-	  "moves if another node reads them, and stays otherwise (see storage-failures.rst).",
+	  "moves if another node reads them, and stays otherwise.",
 	  "Read the kernel's messages on that node: journalctl -k.", NULL },
 	{ "storage-up", "e8e32e1d460c44189914dee554d760a4", LOG_NOTICE,
 	  "package, run",
@@ -348,7 +348,7 @@ const struct event_kind event_package_kinds[] = {
 	  "package, run, text",
 	  "The halt of package @TOCSIN_PACKAGE@ hangs at @TOCSIN_TEXT@",
 	  "After storage_halt_timeout the node is reset, if that lets the package move.",
-	  "Repair the storage or its paths (see storage-failures.rst).", NULL },
+	  "Repair the storage or its paths (see tocsin help storage_failed).", NULL },
 	{ "storage-left", "2b8d6f41c5e34a97b0d7e13a69f4c802", LOG_INFO,
 	  "package, run, text",
 	  "Package @TOCSIN_PACKAGE@ cannot release its storage: @TOCSIN_TEXT@",
@@ -358,7 +358,7 @@ const struct event_kind event_package_kinds[] = {
 	  "package, run, last",
 	  "Storage of package @TOCSIN_PACKAGE@ took too long: @TOCSIN_LAST@",
 	  "The package's start or halt timeout expired during a storage step.",
-	  "Check the storage and its paths (see storage.rst).", NULL },
+	  "Check the storage and its paths.", NULL },
 	{ "storage-given-up", "1fd2a6bdbbfd48d08883c641cafe6250", LOG_INFO,
 	  "package, run, last",
 	  "Storage of package @TOCSIN_PACKAGE@ hangs: @TOCSIN_LAST@",

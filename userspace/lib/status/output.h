@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the scripts and services of a package have printed, as the request "output" returns it
- * (local-sockets.rst). A line is an object with time_us, program and text. It has "estimated" if
+ * What the scripts and services of a package have printed, as the request "output" returns it.
+ * A line is an object with time_us, program and text. It has "estimated" if
  * it had no time of its own, and "what" if it is an event.
  */
 #ifndef TOCSIN_OUTPUT_H

@@ -83,9 +83,9 @@ static const char *quorum_remedy(const json_t *server)
 {
 	if (base_json_is(server, "state", "access_denied"))
 		return "It refuses this cluster: authorize all nodes on {part}; see "
-		       "quorum-server.rst.";
+		       "tocsin help quorum_server_down.";
 	if (base_json_is(server, "state", "state_lost"))
-		return "It has lost its state; see quorum-server.rst.";
+		return "It has lost its state; see tocsin help quorum_server_down.";
 	if (base_json_is(server, "state", "too_old"))
 		return "Upgrade the quorum server; see upgrading.rst.";
 	if (base_json_is(server, "state", "cannot_write"))

@@ -26,7 +26,7 @@ static void run_judge(const struct problem_search *search, const char *package, 
 		       "must end within %lld ms", ms, lease_ms / CORE_CLOSING_DIVISOR);
 	if (needed_ms <= (long long)CORE_MEMBER_TIMEOUT_NS_MAX / NS_PER_MS)
 		base_str_print(remedy, sizeof(remedy), "Use disks with reservations, or raise "
-			       "MEMBER_TIMEOUT to %llds, which delays each takeover (tuning.rst).",
+			       "MEMBER_TIMEOUT to %llds, which delays each takeover.",
 			       (needed_ms + 999) / 1000);
 	problem_add(search, "isolation_disk_slow", package, .part = node, .node = node, .why = why,
 		    .remedy = remedy);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The table of problems as text: a page of the manual, and the entries of "tocsin help". */
+#include "problem_detail.h"
 #include "problem_private.h"
 
 #include <ctype.h>
@@ -65,6 +66,7 @@ void problem_kind_print(FILE *out, size_t index)
 	fprintf(out, "%s: a problem of a %s (%s)\n", row->id, row->kind,
 		problem_severity_name(row->severity));
 	paragraph(out, row, "", row->meaning, "");
+	paragraph(out, row, "", problem_detail(row->id), "");
 	paragraph(out, row, "Sentence: ", row->text, "");
 	paragraph(out, row, "Remedy:   ", row->remedy, "");
 	paragraph(out, row, "Command:  ", row->command, "");
@@ -86,6 +88,7 @@ void problem_page_print(FILE *out)
 		kind = row->kind;
 		fprintf(out, "\n``%s`` (%s)\n", row->id, problem_severity_name(row->severity));
 		paragraph(out, row, "", row->meaning, "");
+		paragraph(out, row, "", problem_detail(row->id), "");
 		paragraph(out, row, ":Sentence: ", row->text, "");
 		paragraph(out, row, ":Remedy: ", row->remedy, "");
 		paragraph(out, row, ":Command: ", row->command, "``");

@@ -121,7 +121,7 @@ static const char *refusal_remedy(const struct problem_search *search, const cha
 
 	if (base_json_is(arbiter, "refusal", "identity")) {
 		base_str_print(command, COMMAND_MAX, "%s", lun ? "cmdo cmdisklock check" : "");
-		return lun ? "Give all members the same LUN; see lock-lun.rst." :
+		return lun ? "Give all members the same LUN." :
 			     "Let all members reach the same server at QS_HOST and QS_ADDR.";
 	}
 	if (restart_is_advised(search)) {

@@ -75,16 +75,16 @@ const struct problem_row problem_table[] = {
 	  "A member reaches the quorum server, but not at all addresses of QS_HOST and QS_ADDR." },
 	{ "quorum_server_full", PROBLEM_WARNING, "cluster", TAKEOVER_UNAFFECTED, 0,
 	  "The disk of quorum server {part} is nearly full",
-	  "Free space on {part}; see quorum-server.rst.", "",
+	  "Free space on {part}.", "",
 	  "The quorum server still votes, but some file systems need space even for that." },
 	{ "lock_lun_down", PROBLEM_WARNING, "cluster", TAKEOVER_TIE, PROBLEM_REDUNDANCY,
 	  "Lock LUN {part} is down for {node}",
-	  "Check the LUN and its paths on {node}; see lock-lun.rst.", "cmdisklock check",
+	  "Check the LUN and its paths on {node}.", "cmdisklock check",
 	  "A member cannot use the lock LUN. The cluster may not survive the loss of half of its "
 	  "members." },
 	{ "lock_lun_slow", PROBLEM_WARNING, "cluster", TAKEOVER_TIE, 0,
 	  "Lock LUN {part} is too slow on {node} to break a tie in time",
-	  "Use a faster LUN, or raise MEMBER_TIMEOUT; see lock-lun.rst.", "",
+	  "Use a faster LUN, or raise MEMBER_TIMEOUT.", "",
 	  "Reads and writes of the lock LUN take longer than MEMBER_TIMEOUT allows." },
 	{ "tie_breaker_refuses", PROBLEM_CRITICAL, "cluster", TAKEOVER_TIE, PROBLEM_REDUNDANCY,
 	  "Quorum server {part} would refuse its vote to {node}",
@@ -95,7 +95,7 @@ const struct problem_row problem_table[] = {
 	{ "no_tie_breaker", PROBLEM_WARNING, "cluster", TAKEOVER_TIE, 0,
 	  "Two members have no tie-breaker, so nothing is taken over if one falls silent",
 	  "For a takeover without you, bring a third node back, or configure a quorum server, a "
-	  "lock LUN or fence devices; see quorum-server.rst.", "",
+	  "lock LUN or fence devices; see two-nodes.rst.", "",
 	  "The cluster has two members, and no quorum server, lock LUN or pair of fence devices "
 	  "breaks their tie." },
 	{ "configuration_differs", PROBLEM_WARNING, "cluster", TAKEOVER_UNAFFECTED, 0,
@@ -121,15 +121,13 @@ const struct problem_row problem_table[] = {
 	  "members' own packages run on, and the devices are tried again and again." },
 	{ "fence_device_down", PROBLEM_WARNING, "node", TAKEOVER_WEAKENED, PROBLEM_REDUNDANCY,
 	  "Fence device {part} of {object} fails for {node}",
-	  "Check the network from {node} to the device, and its FENCE_PARAM lines; see "
-	  "fencing.rst.", "",
+	  "Check the network from {node} to the device, and its FENCE_PARAM lines.", "",
 	  "The last check has failed, or has said that the running node is off. A takeover would "
 	  "use the node's other device, or rely on the lease." },
 	{ "fence_impossible", PROBLEM_WARNING, "node", TAKEOVER_DOUBTFUL,
 	  PROBLEM_REDUNDANCY | PROBLEM_LASTING,
 	  "{node} cannot switch {object} off, so it could not take over after a sudden failure",
-	  "Check the network from {node} to the device, and its FENCE_PARAM lines; see "
-	  "fencing.rst.", "",
+	  "Check the network from {node} to the device, and its FENCE_PARAM lines.", "",
 	  "All fence devices of the node fail. A takeover needs one, because power breaks the tie "
 	  "or FENCE_POLICY is required." },
 	{ "fence_unproved", PROBLEM_WARNING, "node", TAKEOVER_WEAKENED,
@@ -148,7 +146,7 @@ const struct problem_row problem_table[] = {
 	  "breaks the tie or FENCE_POLICY is required." },
 	{ "node_cannot_wait", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
 	  "{object} would be reset without a quorum, in spite of ISOLATION_TIMEOUT",
-	  "Remove the obstacle, or the keyword; see isolation.rst.", "",
+	  "Remove the obstacle, or the keyword.", "",
 	  "Something can bypass the node's gates, or the node needs what they stop. It waits for a "
 	  "quorum only while it runs nothing." },
 	{ "node_missing", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
@@ -213,7 +211,7 @@ const struct problem_row problem_table[] = {
 	  "The node is a member, and would not be reset if it were cut off." },
 	{ "timer_late", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
 	  "The safety timer of {object} has run late by more than half of TOC_MARGIN",
-	  "Find what blocks its CPUs or its host, or raise TOC_MARGIN; see tuning.rst.", "",
+	  "Find what blocks its CPUs or its host, or raise TOC_MARGIN.", "",
 	  "A timer that is later than TOC_MARGIN could reset the node after its packages have "
 	  "started elsewhere. The problem ends 24 to 48 hours after the last such delay." },
 	{ "node_disk_failed", PROBLEM_CRITICAL, "node", TAKEOVER_DOUBTFUL,
@@ -239,8 +237,7 @@ const struct problem_row problem_table[] = {
 	  "A file system that Tocsin writes to is nearly full." },
 	{ "kernel_lacks_module", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, PROBLEM_LASTING,
 	  "{object} could not join after a reboot, because kernel {part} has no tocsin module",
-	  "Build the module on {object}, or remove that kernel; see upgrading.rst, Upgrade the "
-	  "kernel.", "dkms autoinstall -k {part}",
+	  "Build the module on {object}, or remove that kernel.", "dkms autoinstall -k {part}",
 	  "The newest installed kernel lacks the module, usually because its headers are missing. "
 	  "The node works normally until it reboots or is reset." },
 	{ "module_not_loaded", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, PROBLEM_LASTING,
@@ -300,13 +297,13 @@ const struct problem_row problem_table[] = {
 	  "A package that needs the volume group may be unable to start on this node." },
 	{ "reservation_lost", PROBLEM_CRITICAL, "node", TAKEOVER_UNAFFECTED, 0,
 	  "{object} has lost the reservation of {part}",
-	  "Find out whether another host uses the device; see reservations.rst.", "",
+	  "Find out whether another host uses the device.", "",
 	  "The reservation of a volume group or tape drive is gone or cannot be checked, so "
 	  "another host could write to it." },
 	{ "reservation_not_shared", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
 	  "The reservation of {part} on {object} does not keep other nodes out",
 	  "Connect all nodes through one target, or through gateways that share persistent "
-	  "reservations; see reservations.rst.", "",
+	  "reservations.", "",
 	  "The disk has accepted the reservation, but does not show it on every path of the other "
 	  "nodes. The package runs, and the cluster treats the disk as unreserved." },
 
@@ -463,7 +460,7 @@ const struct problem_row problem_table[] = {
 	  "libvirt answers, but has been waiting for QEMU for at least 15 s." },
 	{ "guest_storage_lost", PROBLEM_CRITICAL, "package", TAKEOVER_DOUBTFUL, 0,
 	  "Guest {part} has lost its storage on {node}",
-	  "Repair the file server, or the connection of {node} to it; see guest-problems.rst.", "",
+	  "Repair the file server, or the connection of {node} to it.", "",
 	  "The file system of one of the guest's images returns errors, or has not answered for "
 	  "5 s." },
 	{ "guest_image_missing", PROBLEM_CRITICAL, "package", TAKEOVER_DOUBTFUL, 0,

@@ -29,7 +29,7 @@ static void find_certificate(const struct problem_search *search, const char *no
 
 	if (!base_json_flag(certificate, "made")) {
 		found.remedy = "Get a new certificate from your authority, and install it with "
-			       "cmom setup --certificates DIRECTORY; see web-page.rst.";
+			       "cmom setup --certificates DIRECTORY.";
 		found.command = "";
 	}
 	if (json_object_get(certificate, "lacks"))

@@ -31,7 +31,7 @@ struct story_question {
 
 /**
  * story_ask - what happened to a package, and why
- * Return: a new object (local-sockets.rst, The story), or NULL without memory. Its "kind"
+ * Return: a new object (why-json.rst, The story), or NULL without memory. Its "kind"
  * is "none" when nothing has happened that is recorded.
  */
 json_t *story_ask(const struct story_question *question);

@@ -31,7 +31,7 @@ enum conf_agent_flag {
 	CONF_AGENT_NEEDS_ROLES		= 1 << 1,
 	/* Its monitor still reports success after a stop that has done its work. */
 	CONF_AGENT_OUTLASTS_STOP	= 1 << 2,
-	/* It attaches no storage, so last words may shorten the wait. tuning.rst lists these. */
+	/* It attaches no storage, so last words may shorten the wait. */
 	CONF_AGENT_NO_STORAGE		= 1 << 3,
 	/* Nothing of it survives a reboot, so cmservice does not record its start on disk. */
 	CONF_AGENT_ENDS_AT_REBOOT	= 1 << 4,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reads the command lines and files of Docker Compose: containers.rst, Compose. */
+/* Reads the command lines and files of Docker Compose: recipe-compose.rst. */
 #ifndef TOCSIN_CONF_COMPOSE_H
 #define TOCSIN_CONF_COMPOSE_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A package's DRBD resource, and the attributes that say which node may use it (drbd.rst). */
+/* A package's DRBD resource, and the attributes that say which node may use it. */
 #ifndef TOCSIN_CONF_DRBD_H
 #define TOCSIN_CONF_DRBD_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Attribute definitions of user modules: toolkits.rst. */
+/* Attribute definitions of user modules: agent-tools.rst, Writing a module. */
 #ifndef TOCSIN_CONF_MODULE_H
 #define TOCSIN_CONF_MODULE_H
 

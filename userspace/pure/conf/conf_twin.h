@@ -1,5 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds agents that would run the same thing twice: services.rst, One agent in several packages. */
+/*
+ * Finds agents that would run the same thing twice: the same agent with the same parameters, or
+ * with the same unique ones, or two that name one address, volume, mount point, container, data
+ * directory or guest.
+ */
 #ifndef TOCSIN_CONF_TWIN_H
 #define TOCSIN_CONF_TWIN_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Detached packages run on while their node is no member (maintenance.rst).
+ * Detached packages run on while their node is no member.
  *
  * No lease limits such a node, and a newly formed cluster has no records.  So every configured
  * node must have the records of detached packages on its disk before their node may leave.

@@ -2,7 +2,7 @@
 /*
  * The records that outlive a cluster: those of packages that are detached, in maintenance mode,
  * or halted or disabled by an administrator; the node of each primary; the nodes on which a start
- * has failed; and the nodes in standby (maintenance.rst). Every member saves them with a stamp.
+ * has failed; and the nodes in standby. Every member saves them with a stamp.
  * The coordinator of a new cluster asks all members for theirs before it gives any package its
  * first record.
  */

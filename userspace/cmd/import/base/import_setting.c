@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* References by id, and Pacemaker's sets of names and values. */
+/*
+ * References by id, and Pacemaker's sets of names and values. Among several sets the highest score
+ * wins, and among equal scores the last set. For an operation's own meta-attributes the first wins,
+ * and before Pacemaker 2.1.8 the lowest score.
+ */
 #include "import_setting.h"
 #include "import_fail.h"
 #include "import_pass.h"

@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Which resources share a package, and in which order they start there. */
+/*
+ * Which resources share a package, and in which order they start there. Resources in a group, or
+ * with a colocation of INFINITY, become one package. They stay apart, with a dependency, if only
+ * one is stopped, with influence=false or critical=false, above 30 members, or if the follower has
+ * bans or requirements of its own.
+ */
 #include "import_package.h"
 #include "import_fail.h"
 #include "import_part.h"

@@ -85,7 +85,8 @@ static const char *command_add(struct import *im, const struct attribute *attrib
 		return "a rule decides whether it applies";
 	if (strchr(name, '=') || *name == '-' ||
 	    attr_entry_fill(&entry, package->name, name, value))
-		return "cmattr does not take its name or value; see replicas.rst for the limits";
+		return "cmattr does not take its name or value; see tocsin help cmattr for the "
+		       "limits";
 	import_text(im, &package->commands, NULL,
 		    arena_print(im->arena, "\tcmattr -p %s%s%s %s", package->name,
 				attribute->node ? " -n " : "", attribute->node ?: "",

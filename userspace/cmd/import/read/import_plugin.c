@@ -80,8 +80,8 @@ bool import_plugin_is_powerless(struct import *im, struct device *device)
 		import_note(im, entry, "remove its keys from the disks");
 	if (value_is(agent, "fence_sbd")) {
 		im->sbd_disk = sbd_disk(im, device);
-		import_note(im, entry, "for that give cmquerycl -L %s; see from-pacemaker.rst, "
-			    "The disk of sbd", im->sbd_disk);
+		import_note(im, entry, "for that give cmquerycl -L %s; see "
+			    "from-pacemaker.rst", im->sbd_disk);
 	}
 	return true;
 }
@@ -98,7 +98,7 @@ static const char *ipmi_translate(struct import *im, struct device *device)
 
 	if (*method && !value_among(method, "param env"))
 		return "fence_ipmilan replaces this plugin, but reads no file with the password; "
-		       "add it by hand with password_script, see fencing.rst";
+		       "add it by hand with password_script, see tocsin help FENCE_PARAM";
 	if ((*interface && !value_among(interface, "lan lanplus")) || !parameter(device, "ipaddr"))
 		return "fence_ipmilan replaces this plugin, but needs an address and the interface "
 		       "lan or lanplus";
@@ -125,7 +125,7 @@ const char *import_plugin_translate(struct import *im, struct device *device)
 	if (value_is(type, IPMI))
 		return ipmi_translate(im, device);
 	return arena_print(im->arena, "Tocsin runs no plugins of cluster-glue; add %s by hand, see "
-			   "fencing.rst", agent ?: "an agent of the package fence-agents");
+			   "two-nodes.rst", agent ?: "an agent of the package fence-agents");
 }
 
 const char *import_plugin_host(const struct device *device)

@@ -36,7 +36,7 @@ static bool quorum_server_write(struct import *im, struct import_file *file)
 	} else if (qnetd) {
 		import_line(im, file, host, "QS_HOST", "%s", qnetd);
 		import_say(im, entry, CARRIED, "QS_HOST %s; that host needs the package tocsin-qs, "
-			   "see quorum-server.rst", qnetd);
+			   "see two-nodes.rst", qnetd);
 		known = true;
 	}
 	return known;

@@ -5,7 +5,10 @@
 
 #include "cmclconfd.h"
 
-/* Operation "key": one step on this node's files. Each step may be repeated. */
+/*
+ * "key" {step: look, draw, add, use or drop, generation, key} -> {changing, cmcld, key?, id?}: one
+ * step on this node's files. Each step may be repeated.
+ */
 void clconfd_key(struct ipc_request *request, json_t *args, void *arg);
 
 /* Operation "change-key": all steps on all nodes, or the rest of an interrupted change. */

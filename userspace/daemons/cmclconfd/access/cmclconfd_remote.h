@@ -5,9 +5,9 @@
 
 #include "cmclconfd.h"
 
-/* "node-exec", on the node of the command. */
+/* "node-exec" {node, op, args, timeout_s, address?}, on the node of the command; adds {address}. */
 void clconfd_remote_send(struct ipc_request *request, json_t *args, void *arg);
-/* "cmexecd", on the node that does the work. */
+/* "cmexecd" {op, args, timeout_s} -> {answer | refusal}, on the node that does the work. */
 void clconfd_remote_take(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

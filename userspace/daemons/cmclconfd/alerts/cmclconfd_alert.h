@@ -21,7 +21,11 @@ enum clconfd_duty {
 /* From that thread, after each look. What it has said last expires if it hangs. */
 void clconfd_alert_announce(enum clconfd_duty duty, bool member);
 
-/* Operations: local-sockets.rst. */
+/*
+ * "alert-state" {} -> {ready, sender, member, cmcld}; "alert-get" adds {book}, and "alert-put"
+ * stores it. "alert-deliver" {channel: mail or command, message, to, last} -> {stopped?, through?}:
+ * the local mail server that is stopped, and the member that took the mail by "alert-relay".
+ */
 void clconfd_alert_state(struct ipc_request *request, json_t *args, void *arg);
 void clconfd_alert_get(struct ipc_request *request, json_t *args, void *arg);
 void clconfd_alert_put(struct ipc_request *request, json_t *args, void *arg);

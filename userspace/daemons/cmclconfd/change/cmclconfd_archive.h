@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The files of the history, /var/lib/tocsin/history/CLUSTER_ID-GENERATION. Each has a line of
- * JSON, its origin (local-sockets.rst, "history"), and then the bytes of that cmclconfig.
+ * JSON, its origin (scripting.rst, Other commands), and then the bytes of that cmclconfig.
  * One job at a time may call these.
  */
 #ifndef CMCLCONFD_ARCHIVE_H

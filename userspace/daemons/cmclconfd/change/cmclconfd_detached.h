@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The changes that detached packages forbid (maintenance.rst). */
+/* The changes that detached packages forbid. */
 #ifndef CMCLCONFD_DETACHED_H
 #define CMCLCONFD_DETACHED_H
 

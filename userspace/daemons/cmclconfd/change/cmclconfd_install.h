@@ -14,6 +14,7 @@
 
 /**
  * clconfd_install_check - does the configuration in job->data fit all its nodes?
+ * Arguments: {id, changed_and, members_suffice, applying, returning}
  * Result: {nodes: [{name, error} | {name, faults}], running, away, obstacle}; changes nothing.
  */
 void clconfd_install_check(struct ipc_job *job);

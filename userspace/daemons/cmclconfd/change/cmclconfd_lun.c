@@ -149,7 +149,7 @@ static bool stamp_follow(struct comparison *all, u16 writer)
 			if (!ask(all, writer, false) || found(all, writer, "stamp") != stamp)
 				return false;
 			differ(all, i, writer, ": a fresh write does not arrive, so one is a copy; "
-			       "give all nodes the same LUN, see lock-lun.rst");
+			       "give all nodes the same LUN");
 		}
 	}
 	return true;

@@ -8,18 +8,18 @@
 /* Adds to @faults of clconfd_verify(). */
 void clconfd_lun_verify(const struct clconfd *daemon, const struct conf *conf, json_t *faults);
 
-/* The request "lock-lun": the identity and the stamp of this node's lock LUN. */
+/* "lock-lun" {id?, stamp?} -> {identity, stamp} of this node's LUN. @stamp: write a new one. */
 void clconfd_lun(struct ipc_request *request, json_t *args, void *arg);
 
 /**
  * clconfd_lun_compare - see whether each node reads the others' fresh writes
  * @id: of the upload; NULL: @conf is the installed one
  * @away: the nodes to leave out, by their places in @conf
- * Return: as the request "check-lock-lun" (local-sockets.rst).
+ * Return: {fault: why it is not shared or "", failed: a reason for each node}
  */
 json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *conf, const char *id,
 			    u64 away);
-/* That request. */
+/* "check-lock-lun" {} -> the same */
 void clconfd_lun_check(struct ipc_request *request, json_t *args, void *arg);
 
 /**

@@ -11,8 +11,9 @@ int clconfd_resolve_start(struct clconfd *daemon);
 /* Ask now, if something is staged and nobody is asked yet. */
 void clconfd_resolve_now(struct clconfd *daemon);
 
-/* The requests "outcome" and "deputy": see local-sockets.rst. */
+/* "outcome" {id, sha256} -> {state: committed, active, staged or none, cluster_id, generation} */
 void clconfd_resolve_outcome(struct ipc_request *request, json_t *args, void *arg);
+/* "deputy" {id, place}: note in the staged file that the node with this index acts as leader. */
 void clconfd_resolve_deputy(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

@@ -16,6 +16,8 @@ json_t *clconfd_accounts_local(void);
  * clconfd_accounts_used - by package, the accounts that its services name or were seen to use
  * @check: after clconfd_check_packages()
  * @look: examine this node's processes now
+ *
+ * Processes in containers or on a terminal do not count, and the owners of the files are not read.
  */
 json_t *clconfd_accounts_used(const struct clconfd_check *check, bool look);
 

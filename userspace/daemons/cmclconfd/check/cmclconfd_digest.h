@@ -9,7 +9,10 @@
 json_t *clconfd_digest_paths(const struct clconfd *daemon, const struct conf *conf,
 			     const struct conf_package *package);
 
-/* Reads the files, and sets "scripts", "details" and "trees" of @findings (local-sockets.rst). */
+/*
+ * Reads the files, and sets in @findings "scripts", {path: digest}; "details", {path: {mtime_ms,
+ * ctime_ms, target?, optional?}}; and "trees", as clconfd_trees().
+ */
 void clconfd_digest_add(json_t *findings, const struct clconfd *daemon, const struct conf *conf,
 			const struct conf_package *package);
 

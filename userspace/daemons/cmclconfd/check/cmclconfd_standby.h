@@ -11,7 +11,11 @@ int clconfd_standby_start(struct clconfd *daemon);
 /* Lets it check @package now; NULL: all. Any thread; it does not wait. */
 void clconfd_standby_renew(const char *package);
 
-/* The operation "standby": the last findings, at once; see clconfd_standby_fresh() for "fresh". */
+/*
+ * "standby" {fresh?} -> {packages: {name: {errors, error, scripts, details, trees, accounts}},
+ * local_accounts, complete}, and what else only this node knows for the list of problems. It gives
+ * the last findings, at once; see clconfd_standby_fresh() for "fresh".
+ */
 void clconfd_standby(struct ipc_request *request, json_t *args, void *arg);
 
 /**

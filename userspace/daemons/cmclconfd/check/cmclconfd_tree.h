@@ -9,7 +9,8 @@
  * clconfd_trees - read the files that have changed since the last call
  * @package: NULL takes the paths that cmsync has copied
  * Context: any thread that may wait for a disk.
- * Return: a new object, "trees" or "synced" of local-sockets.rst.
+ * Return: a new object, {path: {digest, key, scripts?, details?}}. The digests are HMACs, so they
+ *	tell nothing about the content; @key is the id of the cluster's key behind them.
  */
 json_t *clconfd_trees(const struct clconfd *daemon, const struct conf *conf,
 		      const struct conf_package *package);

@@ -435,7 +435,7 @@ static void check_gates(struct verify *verify)
 		return;
 	if (gates_obstacle_find(verify->conf, verify->self, why))
 		say(verify, "warning", "without a quorum this node is reset in spite of "
-		    "ISOLATION_TIMEOUT: %s (see isolation.rst)", why);
+		    "ISOLATION_TIMEOUT: %s (see tocsin help node_cannot_wait)", why);
 	else if (gates_hung_task_panics(timeout_ns))
 		say(verify, "warning", "kernel.hung_task_panic may reset this node before "
 		    "ISOLATION_TIMEOUT has passed; raise kernel.hung_task_timeout_secs");

@@ -48,7 +48,7 @@ const struct conf_package *clconfd_check_next(const struct clconfd_check *check,
 json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf,
 		       const struct clconfd_scope *scope, unsigned int parts);
 
-/* The request "verify-package": the checks of installed packages on this node. */
+/* "verify-package" {package | packages} -> {faults, checked?}: of installed packages, here. */
 void clconfd_target(struct ipc_request *request, json_t *args, void *arg);
 
 /* The two halves of CLCONFD_DISKS. The second asks cmlvmd about reservations and multipath. */

@@ -5,7 +5,7 @@
 
 #include "cmclconfd.h"
 
-/* "crash": the first dump written in a time, as cmcrash reads it. */
+/* "crash" {since, until} -> cmcrash's reading of the first dump written then; ENOENT: none. */
 void clconfd_crash(struct ipc_request *request, json_t *args, void *arg);
 
 /**

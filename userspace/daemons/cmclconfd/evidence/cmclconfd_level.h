@@ -5,6 +5,7 @@
 
 #include "cmclconfd.h"
 
+/* "log-level" {program?, level?, until?} -> {levels}. Without @level: back to the default. */
 void clconfd_level(struct ipc_request *request, json_t *args, void *arg);
 
 /* {program: level}, of those that somebody has set. */

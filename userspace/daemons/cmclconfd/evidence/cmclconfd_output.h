@@ -5,7 +5,7 @@
 
 #include "cmclconfd.h"
 
-/* The request "output". */
+/* "output" {package, since, limit, after, events, hide} -> {events, cut, cursor}; see output.h */
 void clconfd_output(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

@@ -5,8 +5,9 @@
 
 #include "cmclconfd.h"
 
-/* The requests "clock" and "clocks" (local-sockets.rst). */
+/* "clock" {} -> {clock_ns, boot} */
 void clconfd_clock(struct ipc_request *request, json_t *args, void *arg);
+/* "clocks" {nodes} -> that by name, with {before_ns, after_ns} of this node's clock */
 void clconfd_clocks(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

@@ -8,7 +8,7 @@
 /* Return: "azure", "google", "aws" or "", by the firmware's tables. It sends nothing. */
 const char *clconfd_cloud(const char *root);
 
-/* The settings that the cluster guide of @cloud is about (local-sockets.rst); from jobs only. */
+/* The settings that the cluster guide of @cloud is about; from jobs only. */
 json_t *clconfd_cloud_settings(const char *root, const char *cloud);
 
 #endif

@@ -6,7 +6,7 @@
 #include <base/jsontext.h>
 
 /**
- * clconfd_console - the field "console" of "production" (local-sockets.rst); from jobs only
+ * clconfd_console - {level, ignore_level, hypervisor?, ports: [{name, threaded, baud?}]}; in jobs
  * @root: "", or the directory of a test
  * Return: NULL if the kernel does not tell. Nothing is written to a port.
  */

@@ -21,7 +21,7 @@ json_t *clconfd_state(const struct clconfd *daemon);
  */
 json_t *clconfd_interfaces(void);
 
-/* All kinds of facts (local-sockets.rst, gather). */
+/* All kinds of facts that "gather" collects, each by itself: one that hangs hides no other. */
 extern const struct clconfd_provider clconfd_providers[];
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "cmclconfd.h"
 
-/* The request "host" (local-sockets.rst). */
+/* "host" {boot_kernel?} -> the settings; with @boot_kernel only {bare_boot_kernel?} */
 void clconfd_host(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

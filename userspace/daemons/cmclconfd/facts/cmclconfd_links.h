@@ -5,7 +5,7 @@
 
 #include <base/jsontext.h>
 
-/* "links" of the request "host" (local-sockets.rst).  @root: "" except in tests. */
+/* "links" of the request "host".  @root: "" except in tests. */
 json_t *clconfd_links(const char *root);
 
 /* @config: the output of NetworkManager --print-config */

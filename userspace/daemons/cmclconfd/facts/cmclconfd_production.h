@@ -5,7 +5,7 @@
 
 #include "cmclconfd.h"
 
-/* The operation "production": see local-sockets.rst. */
+/* "production" {} -> {autostart?, reservations, confirmed, cloud, cloud_settings, console} */
 void clconfd_production(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

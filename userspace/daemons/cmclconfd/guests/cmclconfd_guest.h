@@ -5,11 +5,11 @@
 
 #include "cmclconfd.h"
 
-/* "guest-call": sends one of the other two requests to several nodes. */
+/* "guest-call" {nodes, timeout_s, ...} -> by node, the answer to one of the next two requests */
 void clconfd_guest_call(struct ipc_request *request, json_t *args, void *arg);
-/* "guest-ask": lets this node's agent answer. */
+/* "guest-ask" {domain, request, from, timeout_s} -> {answer} of this node's agent */
 void clconfd_guest_ask(struct ipc_request *request, json_t *args, void *arg);
-/* "guest-get": reads a piece of a bundle. */
+/* "guest-get" {domain, bundle, offset} -> {data in hexadecimal} */
 void clconfd_guest_get(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include "cmclconfd.h"
 
-/* The request "guest-job" (local-sockets.rst). */
+/* "guest-job" {package} -> {job?}: a sentence on the job that libvirt runs on its guest here */
 void clconfd_guest_job(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

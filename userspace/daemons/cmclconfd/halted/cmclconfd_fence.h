@@ -7,7 +7,12 @@
 
 #include <member/member_handover.h>
 
-/* "fence" {node, action, device, stop_ms} -> {devices}; see local-sockets.rst */
+/*
+ * "fence" {node, action, device, stop_ms} -> {devices: [{agent, state, why, took_ns}], state?}.
+ * "status" asks all devices; "off" and "on" the one with the index @device. "measured" saves
+ * @stop_ms and lets cmcld use the device; "disproved" ends that, and 0.6's "proved" only undoes
+ * "disproved".
+ */
 void clconfd_fence(struct ipc_request *request, json_t *args, void *arg);
 
 /* Adds what is wrong with the new or changed devices of the next node in @conf to @faults. */

@@ -140,8 +140,8 @@ static int generation_check(struct override *o)
 	return ipc_job_fail(o->job, ESTALE, REFUSED "the configuration was changed while this node "
 			    "was away: the %s has noted generation %llu, and this node has %llu. "
 			    "Start a node that has the change, or copy its /etc/tocsin/cmclconfig "
-			    "here. To give the change up, see reconfiguration.rst, Remove the lost "
-			    "nodes", conf_arbiter_name(conf), (unsigned long long)noted,
+			    "here. To give the change up, see "
+			    "lost-site.rst", conf_arbiter_name(conf), (unsigned long long)noted,
 			    (unsigned long long)conf->cluster.generation);
 }
 

@@ -5,10 +5,14 @@
 
 #include "cmclconfd.h"
 
-/* "events": of this node. */
+/*
+ * "events" {since, until, limit, after, lines, level, about} -> {node, events, cut, cursor,
+ * levels}. Times are seconds since 1970. @after: an earlier @cursor; @lines: also the text for
+ * people, down to @level; @about: a package; @cut: older events are left out.
+ */
 void clconfd_events(struct ipc_request *request, json_t *args, void *arg);
 
-/* "cluster-events": of all nodes, each of which is asked "events". */
+/* "cluster-events" {nodes, after: {name: cursor}, ...} -> {nodes}, each as in "events" */
 void clconfd_events_all(struct ipc_request *request, json_t *args, void *arg);
 
 /* "cluster-output": the same, with the request "output" (cmclconfd_output.h). */
@@ -23,7 +27,7 @@ bool clconfd_events_all_lines(const json_t *args);
 /**
  * clconfd_journal_read - the answer to "events"
  * @directory: of journal files; NULL: this machine's
- * @args: see local-sockets.rst
+ * @args: as for clconfd_events()
  * Return: 0 with *answer, or -errno of the journal. Blocks.
  */
 int clconfd_journal_read(const char *directory, const json_t *args, json_t **answer);

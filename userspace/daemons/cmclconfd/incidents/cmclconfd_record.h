@@ -31,8 +31,12 @@ s64 clconfd_record_now_us(void);
 /* Fetches the news of other nodes. Return: a new list of those that were asked in vain. */
 json_t *clconfd_incidents_fetch(const struct clconfd *daemon, const struct conf *conf);
 
-/* The operations "incidents" and "facts". */
+/*
+ * "incidents" {since, until, package, incident, case, local} -> as in why-json.rst. @case: the raw
+ * data of a story instead; @local: without asking the other nodes first.
+ */
 void clconfd_incidents(struct ipc_request *request, json_t *args, void *arg);
+/* "facts" {name, serial} of the last answer -> {name, serial, now_us, views}: what is new */
 void clconfd_incidents_facts(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

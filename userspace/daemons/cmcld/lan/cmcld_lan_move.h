@@ -3,6 +3,9 @@
  * Moves the node's own addresses and their routes to another interface.  Relocatable
  * addresses are left to cmsrvassistd, which follows: only it knows whether a package is
  * being halted at this moment.
+ *
+ * These do not move: anything of an interface whose configured address is link-local; /32 and /128
+ * addresses of other programs; autoconfigured IPv6 addresses; multipath routes.
  */
 #ifndef CMCLD_LAN_MOVE_H
 #define CMCLD_LAN_MOVE_H

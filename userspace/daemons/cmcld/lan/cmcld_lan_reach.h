@@ -1,5 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Can this node reach the packages' clients? It finds out while a tie may be near (rule 19). */
+/*
+ * Can this node reach the packages' clients? It finds out while a tie may be near (rule 19). It
+ * polls the POLLING_TARGETs of the packages' subnets, or else the gateway. It misses a fault that
+ * begins after the polls, and any fault if MEMBER_TIMEOUT is below seven heartbeat intervals. The
+ * result of the node that asks for the vote stands for its half.
+ */
 #ifndef CMCLD_LAN_REACH_H
 #define CMCLD_LAN_REACH_H
 

@@ -20,7 +20,6 @@
 #include "cmcld_tickle_wake.h"
 
 #define MARK_STOP	0
-/* network.rst has these limits. */
 #define LISTS_MAX	(2 * CMCLD_TICKLE_ADDRESSES_MAX)
 #define PER_LIST_MAX	16384
 #define CLIENTS_MAX	65536
@@ -66,7 +65,7 @@ static void full_warn(struct cmcld_tickle *tickle)
 {
 	if (!tickle->full)
 		cmcld_log(LOG_WARNING, "There are too many connections for ip_tickle, so a "
-			  "takeover will not wake all clients; see network.rst, Idle clients");
+			  "takeover will not wake all clients");
 	tickle->full = true;
 }
 

@@ -1,5 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Tickles the former clients of one address, each as soon as its port accepts connections. */
+/*
+ * Tickles the former clients of one address, each as soon as its port accepts connections. A tickle
+ * is an ACK with a wrong sequence number. The client answers with the right one and gets a reset; a
+ * connection that still exists takes no harm.
+ */
 #ifndef CMCLD_TICKLE_WAKE_H
 #define CMCLD_TICKLE_WAKE_H
 

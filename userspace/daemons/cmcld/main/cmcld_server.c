@@ -141,6 +141,10 @@ static void handle_ping(struct cmcld_server *server, struct ipc_request *request
 	ipc_reply_result(request, result);
 }
 
+/*
+ * {packages?, failover?, places?}. With @packages only those and what is tied to them is listed,
+ * and the fields that need a plan only with @failover. @places: name, state and node suffice.
+ */
 static void handle_status(struct cmcld_server *server, struct ipc_request *request,
 			  json_t *args, const struct redact_reader *who)
 {
@@ -198,6 +202,10 @@ static void handle_watch(struct cmcld_server *server, struct ipc_request *reques
 	cmcld_snapshot_put(server->config.publisher);
 }
 
+/*
+ * {scope?, seen?} -> {open, awaited, self, digest, attributes, instances, primary?,
+ * primary_addresses?}. With @seen, an earlier digest, it waits for a change.
+ */
 static void handle_attributes(struct cmcld_server *server, struct ipc_request *request,
 			      json_t *args, const struct redact_reader *who)
 {

@@ -152,7 +152,7 @@ static inline enum pkg_op cmcld_request_package_op(enum cmcld_op op)
  * struct cmcld_reply
  * @final: @code is 0 or a positive errno; else @text is progress
  * @node, @former: HOLD, done: as in struct hold_action
- * @definition, @state: AMEND: as in the answer to "amendpkg" (local-sockets.rst)
+ * @definition, @state: AMEND: as in the answer to "amendpkg" (cmcld_ops.c)
  */
 struct cmcld_reply {
 	u64 id;

@@ -2,6 +2,9 @@
 /*
  * The acceptor's memory on disk (membership.rst, rule 9), written by
  * a thread of its own: the real-time thread never touches a file.
+ *
+ * A trial writes one sector, 22 MB a day. The file system adds its journal's record of the
+ * modification time, unless it is mounted with lazytime.
  */
 #ifndef CMCLD_DISK_H
 #define CMCLD_DISK_H

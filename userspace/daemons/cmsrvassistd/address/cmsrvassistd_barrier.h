@@ -1,5 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* address_policy when_ready: clients reach the addresses only while their package is ready. */
+/*
+ * address_policy when_ready: clients reach the addresses only while their package is ready. After
+ * the restart of a service, the address opens only when the agents that follow it have passed a
+ * monitor or were restarted, because a restarted NFS or iSCSI server has forgotten its exports.
+ * Without nf_tables the package behaves as with at_once.
+ */
 #ifndef CMSRVASSISTD_BARRIER_H
 #define CMSRVASSISTD_BARRIER_H
 

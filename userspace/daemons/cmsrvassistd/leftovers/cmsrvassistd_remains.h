@@ -1,5 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What is left of a package on this node after its stops (services.rst, How a run ends). */
+/*
+ * What is left of a package on this node after its stops: processes, units, their containers,
+ * agents whose monitor says "running", and the mounts and addresses of scripts. For other work of a
+ * script, the exit status of its stop is believed.
+ */
 #ifndef CMSRVASSISTD_REMAINS_H
 #define CMSRVASSISTD_REMAINS_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The health of a package's storage (storage-failures.rst). No function waits. */
+/* The health of a package's storage (storage.rst, When storage fails). No function waits. */
 #ifndef CMSRVASSISTD_HEALTH_H
 #define CMSRVASSISTD_HEALTH_H
 

@@ -100,6 +100,7 @@ static int start(struct assistd_process *process, u32 restart, const char *cmd)
 	return err;
 }
 
+/* {service, command, restart} -> {} */
 static void runserv(struct ipc_request *request, json_t *args, void *arg)
 {
 	const char *cmd = json_string_value(json_object_get(args, "command"));
@@ -124,7 +125,7 @@ static void runserv(struct ipc_request *request, json_t *args, void *arg)
 		ipc_reply_result(request, json_object());
 }
 
-/* cmhaltserv repeats this until "stopped", and keeps the time itself. */
+/* {service, kill} -> {stopped, halt_timeout_ns}. cmhaltserv repeats it, and keeps the time. */
 static void haltserv(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct assistd_process *process = find(arg, request, args);

@@ -10,7 +10,7 @@
 
 #include <ipc/ipc.h>
 
-/* The requests "restart-service" and "service-state" (local-sockets.rst). */
+/* "restart-service", "service-state" {package, service} -> {state, restarts}, at once */
 void assistd_renew_request(struct ipc_request *request, json_t *args, void *arg);
 void assistd_renew_state(struct ipc_request *request, json_t *args, void *arg);
 

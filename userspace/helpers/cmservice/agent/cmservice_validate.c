@@ -116,11 +116,11 @@ void service_agent_validate(struct service *service)
 	char *xml = NULL;
 
 	if (conf_agent_has(service->agent, CONF_AGENT_NEEDS_PACEMAKER))
-		service_finding(true, "%s works only with Pacemaker; see services.rst",
+		service_finding(true, "%s works only with Pacemaker; see agent-tools.rst",
 				service->agent);
 	else if (conf_agent_has(service->agent, CONF_AGENT_NEEDS_ROLES) && !service->promotable)
-		service_finding(true, "%s works only with ocf_promotable yes; see replicas.rst",
-				service->agent);
+		service_finding(true, "%s works only with ocf_promotable yes; see tocsin help "
+				"ocf_promotable", service->agent);
 	else if (service_agent_describe(service, &xml))
 		service_finding(true, "%s; install the agent (resource-agents)", service->why);
 	else if (!xml || !strstr(xml, "<resource-agent"))

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The containers of a unit or agent that runs Docker Compose: containers.rst, Compose. */
+/* The containers of a unit or agent that runs Docker Compose: recipe-compose.rst. */
 #ifndef CMSERVICE_COMPOSE_H
 #define CMSERVICE_COMPOSE_H
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What every action of a promotable agent finds in its environment: replicas.rst. */
+/* What every action of a promotable agent finds in its environment: agent-tools.rst. */
 #include "cmservice_current.h"
 #include "cmservice_hooks.h"
 #include "cmservice_replica.h"

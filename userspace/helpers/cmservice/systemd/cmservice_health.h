@@ -1,5 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Watches the members of a family, whose head stays active whatever happens to them. */
+/*
+ * Watches the members of a family, whose head stays active whatever happens to them. The service
+ * fails if a member has failed, has lost its daemon or is in a crash loop, or if none of the head's
+ * daemons runs. Jobs do not count.
+ */
 #ifndef CMSERVICE_HEALTH_H
 #define CMSERVICE_HEALTH_H
 

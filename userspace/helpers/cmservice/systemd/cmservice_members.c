@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Which units belong to the unit that a package names (services.rst). */
+/*
+ * Which units belong to the unit that a package names. A group brings the units that are PartOf= it
+ * or that it pulls in. A service brings those that are PartOf= it, and those that it pulls in if
+ * they are bound to it or trigger it. A timer, path or socket brings what it triggers. A job brings
+ * its OnSuccess= and the jobs that it pulls in.
+ */
 #include "cmservice_family.h"
 
 #include <stdio.h>

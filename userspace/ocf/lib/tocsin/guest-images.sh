@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=sh disable=SC2015,SC2030,SC2031
-# The look at a guest's images before a boot; guest-images.rst has the rules. For each writable
+# The look at a guest's images before a boot; guest-state.rst has the rules. For each writable
 # disk, $image and $format begin as the definition has them, and follow QEMU's switches.
 DEFINITIONS=/etc/libvirt
 # An NFS server may delay an open until the lease of the lost node has ended.
@@ -34,7 +34,7 @@ doubt() {
 	fi
 	leave 1 "guest $domain is not booted from $image, because $2 $3. Choose with cmattr -p" \
 		"$SG_PACKAGE ${stem}boot-$drive=ID, where ID is $(id_of "$image") for the" \
-		"first file or $(id_of "$2") for the second; see guest-images.rst"
+		"first file or $(id_of "$2") for the second; see recipe-guest.rst"
 }
 
 # QEMU was seen to switch from the definition's image to another.

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=sh disable=SC2015,SC2030,SC2031
 # The record of a guest's images: attributes that tell the next node which image QEMU was writing
-# to. guest-images.rst has the reasons. An ID is a checksum of a path. The entries are:
+# to. guest-state.rst has the reasons. An ID is a checksum of a path. The entries are:
 #   run open|closed TIME IDS     the images in use at TIME, and whether the guest was halted then
 #   uses-DRIVE FORMAT IDS PATH   QEMU has recently switched to PATH, from the images IDS
 #   job-DRIVE FORMAT PHASE PATH  a block job writes to PATH; PHASE is copying[:WITNESS], ready,

@@ -16,7 +16,8 @@
 <content type="string" default="qemu+ssh://%n/system?no_tty=1"/>
 </parameter>
 <parameter name="migrate_uri">
-<longdesc lang="en">Where a migration sends the memory; %n is the target's name.</longdesc>
+<longdesc lang="en">Where a migration sends the memory; %n is the target's name.
+The memory is not encrypted.</longdesc>
 <shortdesc lang="en">URI for the memory</shortdesc>
 <content type="string" default="tcp://%n"/>
 </parameter>

@@ -85,7 +85,7 @@ finding_print() {
 		;;
 	version)
 		text="the database $3 was sorted with collation version ${thing% *}, but $me has version \
-${thing##* }, so indexes may give wrong results there; see upgrading-distribution.rst, Check the collations"
+${thing##* }, so indexes may give wrong results there; see upgrading.rst"
 		;;
 	esac
 	digest=$(sha256sum <<<"$key")

@@ -57,7 +57,7 @@ setting_add() {
 	name_read "$1"
 	[[ $name != pg_hba.conf ]] || refuse "pg_hba.conf is no setting; replace it with --hba FILE"
 	[[ ! $name =~ ^($AGENT_SETTINGS)$ ]] ||
-		refuse "$name belongs to the agent; see postgresql.rst, The server's settings"
+		refuse "$name belongs to the agent"
 	[[ -z ${2:-} || ! $name =~ ^($NODE_SETTINGS)$ || $name$2 == "listen_addresses'*'" ]] ||
 		refuse "$name belongs to each node; change it in that node's postgresql.conf"
 	# The next ALTER SYSTEM would write it back unescaped, and so break postgresql.auto.conf.

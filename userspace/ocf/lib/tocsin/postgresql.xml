@@ -9,7 +9,8 @@ database, copies it to the other nodes, and makes a former primary a replica. Se
 <shortdesc lang="en">PostgreSQL with synchronous replicas</shortdesc>
 <parameters>
 <parameter name="pgdata">
-<longdesc lang="en">The data directory; by default /var/lib/postgresql/tocsin/PACKAGE.</longdesc>
+<longdesc lang="en">The data directory; by default /var/lib/postgresql/tocsin/PACKAGE.
+It must not be a mount point.</longdesc>
 <shortdesc lang="en">Data directory</shortdesc>
 <content type="string"/>
 </parameter>
@@ -31,7 +32,9 @@ The directory of the server's programs; by default that of the data's version, o
 <content type="string" default="postgres"/>
 </parameter>
 <parameter name="initdb_options">
-<longdesc lang="en">Further options of initdb, separated by blanks.</longdesc>
+<longdesc lang="en">Further options of initdb, separated by blanks.
+The database has data checksums, UTF8 and the locale C.UTF-8. --waldir also holds for the copies
+on new nodes.</longdesc>
 <shortdesc lang="en">Options of initdb</shortdesc>
 <content type="string"/>
 </parameter>
@@ -42,7 +45,8 @@ The default rises to 1.6 times MEMBER_TIMEOUT.</longdesc>
 <content type="integer" default="5"/>
 </parameter>
 <parameter name="server_timeout">
-<longdesc lang="en">Seconds after which a server that answers no login has failed.</longdesc>
+<longdesc lang="en">Seconds after which a server that answers no login has failed.
+Keep the service's ocf_monitor_timeout above it.</longdesc>
 <shortdesc lang="en">Timeout of the server</shortdesc>
 <content type="integer" default="15"/>
 </parameter>
@@ -63,19 +67,25 @@ Nodes that no commit waits for, separated by commas or blanks. They do not take 
 </parameter>
 <parameter name="replica_delay">
 <longdesc lang="en">Milliseconds by which a replica may delay the commits while a much faster one is
-current; 0: any time.</longdesc>
+current; 0: any time.
+The limit is this time plus three times the delay of the fastest other replica. The last
+synchronous replica is never dropped.</longdesc>
 <shortdesc lang="en">Delay of a slow replica</shortdesc>
 <content type="integer" default="200"/>
 </parameter>
 <parameter name="copy_command">
 <longdesc lang="en">A shell command that restores a backup into $PGDATA for a new replica.
-If it fails, pg_basebackup copies the primary.</longdesc>
+If it fails, pg_basebackup copies the primary.
+It runs as the owner of the data, without a time limit, with PGDATA, PRIMARY_HOST and
+PRIMARY_PORT. With tablespaces it is used only on a node without data, or after cmrunpkg
+--copy=in-place.</longdesc>
 <shortdesc lang="en">Command that builds a replica</shortdesc>
 <content type="string"/>
 </parameter>
 <parameter name="env_NAME">
 <longdesc lang="en">The value of the environment variable NAME for the server, its archive and recovery
-commands, and copy_command. Give one such parameter for each variable.</longdesc>
+commands, and copy_command. Give one such parameter for each variable.
+The value is plain text, in which $HOME is not expanded.</longdesc>
 <shortdesc lang="en">Environment variable</shortdesc>
 <content type="string"/>
 </parameter>

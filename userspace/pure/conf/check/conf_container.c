@@ -141,7 +141,7 @@ static bool policy_check(const struct conf *conf, const struct conf_package *pac
 	CONF_SAY(error->found, "--restart ", policy);
 	CONF_SAY(error->allowed, "with a restart policy ", engine, " can start the container at "
 		 "boot, while another node runs it");
-	CONF_SAY(error->remedy, "remove --restart, and use service_restart; see containers.rst");
+	CONF_SAY(error->remedy, "remove --restart, and use service_restart");
 	return true;
 }
 

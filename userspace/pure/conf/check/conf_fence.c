@@ -3,7 +3,7 @@
 #include <conf/conf_report.h>
 
 #define COUNT(array)	(sizeof(array) / sizeof((array)[0]))
-#define RESERVATIONS	"Tocsin reserves the packages' disks by itself; see reservations.rst"
+#define RESERVATIONS	"Tocsin reserves the packages' disks by itself"
 #define SAFETY_TIMER	"the safety timer resets a node; sbd's disk can be a CLUSTER_LOCK_LUN"
 #define POWER_AGENT	"use the agent of a BMC, a power strip or a hypervisor"
 

@@ -233,8 +233,7 @@ static void complain(struct check *check, const struct conf_package *package,
 		CONF_SAY(error.found, "\"", thing->agent, "\"");
 	CONF_SAY(error.allowed, "package ", other->name, " has it already, with the same ",
 		 thing->noun, ", so it can be active on two nodes");
-	CONF_SAY(error.remedy, "remove one of the two, or give each its own values; see "
-		 "services.rst, One agent in several packages");
+	CONF_SAY(error.remedy, "remove one of the two, or give each its own values");
 	conf_report_add(check->report, &error);
 }
 

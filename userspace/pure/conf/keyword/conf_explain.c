@@ -82,9 +82,9 @@ static void range_print(const struct conf_keyword *keyword, struct conf_out *out
 	conf_out_text(out, ".");
 }
 
-/* @usual: the default as a value; NULL: it stands elsewhere. */
-static void explain(const struct conf_keyword *keyword, const char *usual, const char *prefix,
-		    struct conf_out *out)
+/* @usual: the default as a value; NULL: it stands elsewhere. @detail may be NULL. */
+static void explain(const struct conf_keyword *keyword, const char *usual, const char *detail,
+		    const char *prefix, struct conf_out *out)
 {
 	const struct conf_meaning *meaning = &conf_meanings[keyword->tag];
 	const char *absent = meaning->absent ? meaning->absent : usual;
@@ -103,11 +103,13 @@ static void explain(const struct conf_keyword *keyword, const char *usual, const
 		conf_out_text(&facts, " Can be changed only while the cluster is halted.");
 	conf_fill(out, prefix, meaning->does);
 	conf_fill(out, prefix, text);
+	if (detail)
+		conf_fill(out, prefix, detail);
 }
 
 void conf_comment_print(const struct conf_keyword *keyword, struct conf_out *out)
 {
-	explain(keyword, NULL, "# ", out);
+	explain(keyword, NULL, NULL, "# ", out);
 }
 
 void conf_explain_keyword(const char *name, char buf[CONF_COMMENT_MAX])
@@ -127,7 +129,7 @@ static void explain_with_default(const struct conf_keyword *keyword, const struc
 	struct conf_out value = conf_out_start(usual, sizeof(usual));
 
 	conf_usual_print(keyword, empty, &value);
-	explain(keyword, usual, prefix, out);
+	explain(keyword, usual, conf_details[keyword->tag], prefix, out);
 }
 
 /* Return: the keyword with this number among those that files may have, or NULL. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Parts of a package that may attach storage by themselves.  tuning.rst has the same lists. */
+/* Parts of a package that may attach storage by themselves. */
 #include <conf/base/conf_tag.h>
 #include <conf/conf_agent.h>
 #include <conf/conf_storage_kind.h>

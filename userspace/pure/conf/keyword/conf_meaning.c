@@ -115,8 +115,9 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"reset at once. It does not delay the takeover from a single node." },
 	[CONF_TAG_TOC_MARGIN] = {
 		"The time that a node's reset may take, from the end of its lease to the stop of "
-		"its last CPU. Each takeover waits that much longer. It must cover the longest "
-		"pause of a virtual machine's CPU; tocsin check -v prints a value that fits.",
+		"its last CPU. Each takeover waits that much longer. Unless reservations or fence "
+		"devices protect the data, it must cover the longest pause of a virtual machine's "
+		"CPU; tocsin check -v prints a value that fits.",
 		.absent = "100ms; 500ms on virtual machines" },
 	[CONF_TAG_IO_EXTENSION] = {
 		"Each takeover waits this much longer, so that storage can complete the writes "
@@ -203,8 +204,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"A text for people, which the status shows with the package." },
 	[CONF_TAG_TYPE] = {
 		"A failover package runs on one node at a time. A multi_node package runs on "
-		"each node of its list. A system_multi_node package runs on every node, and a "
-		"node on which it fails is reset." },
+		"each node of its list. A system_multi_node package runs on every node, and a node "
+		"on which one of its services fails is reset." },
 	[CONF_TAG_PKG_NODE] = {
 		"A node that may run the package. List the nodes in the order of preference.",
 		.absent = "*" },
@@ -389,8 +390,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"servers. 0 turns off the checks, and the protection of the mount points." },
 	[CONF_TAG_STORAGE_TIMEOUT] = {
 		"A disk or NFS server that is silent for longer is lost, and the package moves "
-		"to a node that can read it. Choose more than the time for which multipath "
-		"queues." },
+		"to a node that can read it. Together with storage_halt_timeout it must exceed the "
+		"time for which multipath queues." },
 	[CONF_TAG_FS_NAME] = {
 		"Begins a file system that is mounted while the package runs. The value is its "
 		"device, with fs_server the exported directory, or the source of a bind mount.",
@@ -495,7 +496,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_RESTART_TIMEOUT] = {
 		"If a restart fails, or the service is not up again within this time, the package "
 		"moves, whatever service_restart says. An instance of a multi-node package halts. "
-		"It does not apply on the last node.",
+		"It does not apply if the package could not move, to the last instance that is up, "
+		"or in a system_multi_node package.",
 		.absent = "30s, or a longer service_start_timeout; none for replicas, for a "
 			  "command without a probe, and if service_restart is given" },
 	[CONF_TAG_CRASH_TIMEOUT] = {

@@ -21,6 +21,8 @@ struct conf_meaning {
 
 /* By tag. */
 extern const struct conf_meaning conf_meanings[CONF_TAGS];
+/* conf_detail.c. By tag: further sentences, or NULL. */
+extern const char *const conf_details[CONF_TAGS];
 
 /*
  * conf_explain.c. @empty: has the defaults of conf_init(), and one package with those of

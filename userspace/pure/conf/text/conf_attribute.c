@@ -41,8 +41,8 @@ static void say_missing(struct conf_parser *parser, const struct conf_module *mo
 	} else {
 		CONF_SAY(error.allowed, "the module cannot be run: it is neither in "
 			 CONF_MODULE_DIR_OWN " nor in " CONF_MODULE_DIR_SHIPPED);
-		CONF_SAY(error.remedy, "install it (see toolkits.rst), or remove its lines and "
-			 "use an ocf_agent, or an external_script with pev_ lines");
+		CONF_SAY(error.remedy, "install it (see tocsin help module_name), or remove its "
+			 "lines and use an ocf_agent, or an external_script with pev_ lines");
 	}
 	conf_report_add(parser->report, &error);
 }

@@ -28,7 +28,7 @@ static const struct {
 	  { "external_pre_" } },
 	{ "sg/volume_group", "Volume groups and disks (storage.rst)",
 	  { "vg", "pv", "concurrent_vg", "deactivation_", "kill_" } },
-	{ "sg/tape", "Tape drives (tape.rst)",
+	{ "sg/tape", "Tape drives (storage.rst)",
 	  { "tape_" } },
 	{ "sg/filesystem", "File systems (packages.rst)",
 	  { "fs_", "concurrent_fsck", "concurrent_mount" } },
@@ -42,7 +42,7 @@ static const struct {
 	  { "user_" } },
 	{ "sg/pev", "Variables for scripts and services",
 	  { "pev_" } },
-	{ "sg/pr_cntl", "No keywords: disks are reserved without it (reservations.rst)",
+	{ "sg/pr_cntl", "No keywords: disks are reserved without it",
 	  { NULL } },
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Failures of storage (storage-failures.rst).
+ * Failures of storage (storage.rst, When storage fails).
  *
  * A package with a broken mount fails at once.  One that has lost its disks fails only if a move
  * helps: its node asks the others to read the disks, and one of them must do so throughout a

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Placement (placement.rst).  The coordinator computes a plan: where each package
+ * Placement (package-manager.rst).  The coordinator computes a plan: where each package
  * is to run once everything has settled.  It then halts and starts packages to get there.
  *
  * Safety does not rest on the plan.  Each start is checked against the records

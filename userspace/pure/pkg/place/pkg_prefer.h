@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* prefer_with and prefer_away_from (placement.rst, Preferences). */
+/* prefer_with and prefer_away_from (package-manager.rst, Placement). */
 #ifndef PKG_PREFER_H
 #define PKG_PREFER_H
 

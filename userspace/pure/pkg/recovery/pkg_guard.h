@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The reasons against a reset after a failed halt (recovery.rst). */
+/* The reasons against a reset after a failed halt (packages.rst, A halt that fails). */
 #ifndef PKG_GUARD_H
 #define PKG_GUARD_H
 

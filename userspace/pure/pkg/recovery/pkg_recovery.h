@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What follows a failed halt, or a failed start that could not be undone (recovery.rst). */
+/* What follows a failed halt, or a failed start that could not be undone (packages.rst). */
 #ifndef PKG_RECOVERY_H
 #define PKG_RECOVERY_H
 

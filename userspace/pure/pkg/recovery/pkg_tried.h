@@ -3,6 +3,10 @@
  * Has a package run with its definition, and since the reset that it caused? If not, the fault is
  * in the package, and a reset would not help. The record has the digest of the run's definition.
  * Each member remembers the last digest that has run, and saves it with the kept records.
+ *
+ * A run does not count if a service exits by itself within 2 s, or a command without a probe within
+ * 60 s and with a status from 1 to 127. A coordinator that was away during a change may take the
+ * definition for untried.
  */
 #ifndef PKG_TRIED_H
 #define PKG_TRIED_H

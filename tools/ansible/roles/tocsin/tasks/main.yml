@@ -27,7 +27,7 @@
     that: tocsin_new | length in (0, ansible_play_batch | length)
     fail_msg: >-
       Some nodes have a configuration, and these have none: {{ tocsin_new | join(', ') }}.
-      Run cmdeploycl --replace NODE for a reinstalled node; see reconfiguration.rst for a new one.
+      Run tocsin add NODE on a member.
     quiet: true
   run_once: true
   any_errors_fatal: true

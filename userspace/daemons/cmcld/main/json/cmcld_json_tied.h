@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which packages a status lists when its request names some (local-sockets.rst, status). */
+/* Which packages a status lists when its request names some. */
 #ifndef CMCLD_JSON_TIED_H
 #define CMCLD_JSON_TIED_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What a request would do, for people and programs (local-sockets.rst, Previews). */
+/* What a request would do, for people and programs (scripting.rst, Previews). */
 #ifndef CMCLD_EFFECTS_H
 #define CMCLD_EFFECTS_H
 

@@ -116,7 +116,6 @@ static void on_cancel(void *arg)
 	cmcld_job_end(job, ECANCELED, "the caller has disconnected");
 }
 
-/* What ends it is operating.rst, How a stop ends. */
 /* The answers about a failed migration and an online change quote the package. */
 static const char *for_journal(const struct cmcld_job *job, int code, const char *text)
 {

@@ -90,7 +90,10 @@ u32 *cmcld_job_step(struct cmcld_job *job);
 /* Ask the real-time thread; @next is called at the end. */
 void cmcld_job_ask(struct cmcld_job *job, struct cmcld_request *request,
 		   cmcld_job_next_fn next);
-/* Ask another node; takes over the reference to @args. */
+/*
+ * Ask another node; takes over the reference to @args. The session carries {ask: N, op, args, as?},
+ * and back any {answer: N, progress} or {answer: N, effects}, then {answer: N, code, text}.
+ */
 void cmcld_job_forward(struct cmcld_job *job, u16 node, const char *op, json_t *args,
 		       cmcld_job_next_fn next);
 void cmcld_job_progress(struct cmcld_job *job, const char *text);

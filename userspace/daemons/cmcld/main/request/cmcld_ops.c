@@ -163,6 +163,7 @@ static void op_runpkg(struct cmcld_job *job, json_t *args)
 	package_op(job, args, CMCLD_OP_RUN_PACKAGE);
 }
 
+/* "haltpkg" {package, node?, abandon?, discard?}, "recoverpkg" {package, force?} */
 static void op_haltpkg(struct cmcld_job *job, json_t *args)
 {
 	package_op(job, args, CMCLD_OP_HALT_PACKAGE);
@@ -234,6 +235,7 @@ static void op_resetcount(struct cmcld_job *job, json_t *args)
 		cmcld_job_ask(job, &request, cmcld_job_end);
 }
 
+/* {package, ready}: the result of this node's standby check. */
 static void op_setready(struct cmcld_job *job, json_t *args)
 {
 	struct cmcld_request request = {
@@ -244,6 +246,7 @@ static void op_setready(struct cmcld_job *job, json_t *args)
 		cmcld_job_ask(job, &request, cmcld_job_end);
 }
 
+/* {package, seconds}: for so long, a failure here counts as a command's, and resets nothing. */
 static void op_attendpkg(struct cmcld_job *job, json_t *args)
 {
 	json_int_t seconds = json_integer_value(json_object_get(args, "seconds"));
@@ -255,6 +258,7 @@ static void op_attendpkg(struct cmcld_job *job, json_t *args)
 		cmcld_job_ask(job, &request, cmcld_job_end);
 }
 
+/* {package, node, seconds}: for so long, the files here count as equal to @node's; 0: differ. */
 static void op_setagreed(struct cmcld_job *job, json_t *args)
 {
 	json_int_t seconds = json_integer_value(json_object_get(args, "seconds"));
@@ -277,6 +281,10 @@ static void amend_next(struct cmcld_job *job, int code, const char *text)
 	cmcld_job_end(job, code, text);
 }
 
+/*
+ * {package, from?, to?, cancel?} -> {definition, state, message}, at once. @from, @to and
+ * @definition are digests of definitions. @state: up, down, busy, later, refused or stuck.
+ */
 static void op_amendpkg(struct cmcld_job *job, json_t *args)
 {
 	struct cmcld_request request = {
@@ -289,7 +297,7 @@ static void op_amendpkg(struct cmcld_job *job, json_t *args)
 		cmcld_job_ask(job, &request, amend_next);
 }
 
-/* Another node has a request for it under way: what does this one do just now? */
+/* For another node's request: {package} -> "SECONDS STEP" of what this one does now, or "". */
 static void op_step(struct cmcld_job *job, json_t *args)
 {
 	const char *name = json_string_value(json_object_get(args, "package"));
@@ -446,6 +454,10 @@ static void held_next(struct cmcld_job *job, int code, const char *text)
 	cmcld_job_end(job, code, text);
 }
 
+/*
+ * {kind, id, name, for} -> {node, former}. @former never released it: preempt its reservation. It
+ * waits while the holder may be alive. EBUSY: another node has it; ENOSPC: the table is full.
+ */
 static void op_hold(struct cmcld_job *job, json_t *args)
 {
 	struct cmcld_request request = { .op = CMCLD_OP_HOLD };
@@ -460,6 +472,7 @@ static void op_hold(struct cmcld_job *job, json_t *args)
 	cmcld_job_ask(job, &request, held_next);
 }
 
+/* {kind, id}. EALREADY: nobody has it; EPERM: another node has. */
 static void op_release(struct cmcld_job *job, json_t *args)
 {
 	struct cmcld_request request = { .op = CMCLD_OP_RELEASE };

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The operations of local-sockets.rst that change something. */
+/* The operations that change something. scripting.rst has those that are open to programs. */
 #ifndef CMCLD_OPS_H
 #define CMCLD_OPS_H
 

@@ -5,7 +5,9 @@
 
 #include "cmcld_job.h"
 
+/* {scope, name, node?, value?, transient?, expected?} -> {written}; see ipc/attribute.h */
 void cmcld_op_setattribute(struct cmcld_job *job, json_t *args);
+/* {}: open the table without the absent nodes, whose newer values are given up. */
 void cmcld_op_openattributes(struct cmcld_job *job, json_t *args);
 
 #endif

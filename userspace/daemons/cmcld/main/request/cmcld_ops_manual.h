@@ -8,6 +8,7 @@
 /* Fills @manual from the operation and its arguments.  Return: false if the job has ended. */
 bool cmcld_manual_read(struct cmcld_job *job, const json_t *args, struct pkg_manual *manual);
 
+/* "detach" {leave?}: detach this node's packages; a second request with @leave then leaves. */
 void cmcld_op_detach(struct cmcld_job *job, json_t *args);
 
 /* Adds to a package's status that the cluster leaves it alone, if so.  Return: @json. */

@@ -5,6 +5,7 @@
 
 #include "cmcld_job.h"
 
+/* "setresource" {resource, value: a number, up, down or unknown}; "runmonitor" {resource} */
 void cmcld_op_setresource(struct cmcld_job *job, json_t *args);
 void cmcld_op_runmonitor(struct cmcld_job *job, json_t *args);
 

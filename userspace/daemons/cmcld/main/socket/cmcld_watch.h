@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Request "watch" (local-sockets.rst): stays open and tells what has changed.  In the main
+ * Request "watch" (scripting.rst): stays open and tells what has changed.  In the main
  * thread, from snapshots; who does not read gets the newest state when it does.
  */
 #ifndef CMCLD_WATCH_H

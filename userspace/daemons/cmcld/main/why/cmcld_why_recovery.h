@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Words for what follows a failed halt or start (recovery.rst). */
+/* Words for what follows a failed halt or start (packages.rst, A halt that fails). */
 #ifndef CMCLD_WHY_RECOVERY_H
 #define CMCLD_WHY_RECOVERY_H
 

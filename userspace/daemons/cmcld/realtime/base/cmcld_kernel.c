@@ -415,7 +415,7 @@ static void log_warnings(u32 warnings)
 			  "panics, or not on all paths; the kernel log says why.");
 	if (warnings & TOCSIN_WARNING_MARGIN)
 		cmcld_log(LOG_WARNING, "TOC_MARGIN is below 20 ms: raise it unless a reset has "
-			  "been measured to be faster (timing.rst, How much margin).");
+			  "been measured to be faster; see tocsin help TOC_MARGIN.");
 }
 
 int cmcld_kernel_arm(struct cmcld_kernel *kernel)
