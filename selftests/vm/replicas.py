@@ -94,7 +94,8 @@ class Replicas:
         check(not lost, f"{len(lost)} of {len(committed)} committed rows are lost: {lost[:10]}")
 
     def _whole(self):
-        self._await_scores(self._others())
+        """A former primary is rewound first, which can take as long as a new copy."""
+        self._await_scores(self._others(), CREATION_S)
         self._verify()
 
     def _return_primary(self):
