@@ -29,6 +29,8 @@ WATCH_S = 15
 class Replicas:
     """The steps; each raises AssertionError with what was seen instead."""
 
+    setting = ""        # a further line for the replicas' service
+
     def __init__(self, lab):
         self.lab = lab
         self.cluster = cluster.Cluster(lab, demo.cluster_file(lab), {})
@@ -45,6 +47,8 @@ class Replicas:
         said = ""
         for prompt, line in command_lines(title, PAGE):
             line = re.sub(r"\bn(\d)\b", r"node\1", line).replace(" 15 ", f" {image.POSTGRESQL} ")
+            if self.setting and "--replicas" in line:
+                line = line.replace(" | ", f" | sed '$a {self.setting}' | ")
             nodes = self.lab.nodes if prompt == "all" else [self.lab["node" + prompt[1:]]]
             typed = (QUICK + line, f"{PASSWORD}\n".encode() * 2)
             for node, started in [(node, node.start(*typed)) for node in nodes]:

@@ -80,6 +80,8 @@ class Silences:
         self.site = cluster.Cluster(lab, demo.cluster_file(lab, head), {"web.pkg": PACKAGE})
         self.database = replicas.Replicas(lab)
         self.database.cluster = self.site
+        # At the default of 2 s, three emulated monitors leave two cores no time for a rewind.
+        self.database.setting = "ocf_monitor_interval 8"
         # The kernel acknowledges the few bytes, so nobody needs to accept the connections.
         lab.at_end(socket.create_server((HOST, PORT), backlog=1024).close)
         self.asker = askers.Asker(askers.by_http, WEB.address, 80)
