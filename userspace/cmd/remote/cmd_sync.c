@@ -287,7 +287,8 @@ static int sync_all(struct sync *sync, char **given, const json_t *packages)
 	    ((!*given || json_array_size(packages)) && packages_add(sync, packages)))
 		return CMD_FAILED;
 	if (!json_object_size(sync->paths))
-		cmd_error("no package has a script or sync_path; name the files that you mean");
+		cmd_error("found no script or sync_path to copy or compare; name other files, such "
+			  "as a unit, by their paths");
 	if (sync->mode != SYNC_FORGET)
 		sync_linked_add(sync->remote.conf, sync->paths);
 	sync->remote.self->chosen = false;

@@ -230,10 +230,8 @@ static int add_package_node(struct conf_package *package, const struct conf_valu
 	for (u16 i = 0; i < package->node_count; i++)
 		if (is_name(package->node[i].name, value))
 			return -EEXIST;
-	if (package->all_nodes)
-		return -EEXIST;
-	if (star && package->node_count)
-		return -EEXIST;
+	if (package->all_nodes || (star && package->node_count))
+		return -EBUSY;
 	package->all_nodes = star;
 	if (star)
 		return 0;

@@ -33,6 +33,7 @@ int conf_store_depth(const struct conf_keyword *keyword);
  * conf_store - put a checked value where it belongs
  * Return: 0; -ENOENT: its scope is not open; -ENOSPC: the list is full, see
  * conf_store_limit(); -EEXIST: already in the list; -E2BIG: CONF_PKG_ITEMS_MAX is reached.
+ * -EBUSY: "node_name *" beside another node_name.
  */
 int conf_store(struct conf_cursor *cursor, const struct conf_keyword *keyword,
 	       const struct conf_value *value, struct conf_place place);

@@ -266,8 +266,9 @@ void conf_complain_store(struct conf_parser *parser, const struct conf_keyword *
 	struct conf_error error = value_error(parser, CONF_ERROR);
 	struct conf_out out = conf_out_start(error.allowed, sizeof(error.allowed));
 
-	if (err == -EEXIST) {
-		CONF_SAY(error.allowed, "it is in the list already");
+	if (err == -EEXIST || err == -EBUSY) {
+		CONF_SAY(error.allowed, err == -EEXIST ? "it is in the list already" :
+			 "* means all nodes, and allows no other such line");
 		CONF_SAY(error.remedy, "remove the line");
 		conf_report_add(parser->report, &error);
 		return;
