@@ -18,7 +18,7 @@ MEMBER_TIMEOUT_S = 2
 HEAD = (f"CLUSTER_NAME demo\nMEMBER_TIMEOUT {MEMBER_TIMEOUT_S}s\nSAFETY_TIMEOUT 10s\n"
         "TOC_MARGIN 500ms\nISOLATION_TIMEOUT 6min\nQS_SMART_QUORUM on\n")
 PATIENCE_S = 240
-# The cluster's share of the return: a retry of ARP, heartbeats, the opening and the thaw.
+# The kernel's share of the return: a retry of ARP, heartbeats and the opening.
 RETURN_S = 1 + MEMBER_TIMEOUT_S
 CLOSED_PORT = 9
 POSTGRESQL_PORT = 5432
@@ -133,9 +133,8 @@ class Outages:
               f"{seconds} s; the address answers after {opened:.1f} s, and the server after "
               f"{thawed:.1f} s", flush=True)
         self._judge(before)
-        # On iSCSI the server may be in a system call that waits for the new login.
-        share = opened if self.kind == "iscsi" else thawed
-        check(share <= RETURN_S, f"the cluster took {share:.1f} s to let the server go on")
+        # The server's own time depends on the host's load, and on iSCSI on the new login.
+        check(opened <= RETURN_S, f"the cluster took {opened:.1f} s to open the gates")
 
     def _judge(self, before):
         self.play.cluster.wait_members(self.lab.nodes)
