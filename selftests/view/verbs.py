@@ -86,7 +86,8 @@ def same_as_commands():
                                "cmmakepkg -n shop --command /bin/true"),
                               ("logs --json web n2", "cmreadlog -f json -n n2 -o web")):
             said, wanted = (node.tocsin(*line.split()) for line in (verb, command))
-            assert said[0] != 2 and said[:3] == wanted[:3], (verb, said, wanted)
+            errors = re.sub(rf"(?m)^{command.split()[0]}:", f"tocsin {verb.split()[0]}:", wanted[2])
+            assert said[0] != 2 and said[:3] == (*wanted[:2], errors), (verb, said, wanted)
             assert timeless(said[3]) == timeless(wanted[3]), (verb, said, wanted)
         for line in ("move web nn2", "stop web nn2", "stop n2 web", "stop", "start", "logs",
                      "move web -n", "delete -f", "delete --cluster web", "stop --cluster web",
@@ -95,6 +96,16 @@ def same_as_commands():
                      "add n4 n5", "add -q qs n4", "retire -f", "retire --site a n2", "patch"):
             code, _, said, requests = node.tocsin(*line.split())
             assert code and said and not requests, (line, said, requests)
+
+
+def typed_name():
+    """an error begins with what the user has typed"""
+    with Recorder(recorded()) as node:
+        for line, name in (("restart wbe", "tocsin restart"), ("apply -Z x", "tocsin apply"),
+                           ("stop -a web", "tocsin stop"), ("cmrestartpkg wbe", "cmrestartpkg")):
+            code, _, said, _ = node.tocsin(*line.split())
+            assert code and set(re.findall(r"^[^:]*", said.strip(), re.M)) == {name}, said
+        assert "there is one kind of halt" in node.tocsin("stop", "-a", "web")[2]
 
 
 def start_keeps_orders():
@@ -189,4 +200,4 @@ def move_of_primary():
 
 
 TESTS = [options_with_values, help_of_names, overview, move_of_primary, listed,
-         same_as_commands, start_keeps_orders, logs]
+         same_as_commands, typed_name, start_keeps_orders, logs]

@@ -61,7 +61,7 @@ static int command(const void *name)
 	dup2(open(output, O_WRONLY | O_CREAT | O_TRUNC, 0600), STDOUT_FILENO);
 	dup2(STDOUT_FILENO, STDERR_FILENO);
 	cmd_name = name;
-	cmd_workdir_begin();
+	cmd_workdir_begin(name);
 	printf("result\n");
 	cmd_error("last words");
 	exit((getcwd(here, sizeof(here)) && !strcmp(here, "/") ? LEFT : 0) |

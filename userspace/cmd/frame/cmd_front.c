@@ -136,9 +136,9 @@ int cmd_option(int argc, char **argv, const char *options, const struct option *
 	if (option != -1 && took_option(argv, shorts))
 		exit(cmd_usage_error("%s needs an argument; %s is an option", argv[optind - 2],
 				     optarg));
-	if (option == '?' && cmd_foreign_reason(cmd_name, optopt))
+	if (option == '?' && cmd_foreign_reason(argv[0], optopt))
 		exit(cmd_usage_error("there is no option -%c: %s", optopt,
-				     cmd_foreign_reason(cmd_name, optopt)));
+				     cmd_foreign_reason(argv[0], optopt)));
 	if (option == '?' && optopt)
 		exit(cmd_usage_error("there is no option -%c", optopt));
 	if (option == '?')

@@ -66,6 +66,13 @@ static const struct command *command_find(const char *name)
 	return NULL;
 }
 
+/* For a verb, too: the messages then keep the name that the user has typed. */
+static int command_run(int argc, char **argv)
+{
+	cmd_workdir_begin(argv[0]);
+	return command_find(argv[0])->main(argc, argv);
+}
+
 static int run(int argc, char **argv);
 
 static int explain(int count, char **names)
@@ -80,7 +87,7 @@ static int explain(int count, char **names)
 		return run(2, (char *[]){ *names, (char *)"--help", NULL });
 	verb = cmd_verb_find(*names);
 	if (verb)
-		cmd_verb_run(verb, 2, (char *[]){ *names, (char *)"--help", NULL }, run);
+		cmd_verb_run(verb, 2, (char *[]){ *names, (char *)"--help", NULL }, command_run);
 	return cmd_verb_explain(*names, verb);
 }
 
@@ -90,7 +97,7 @@ static int run(int argc, char **argv)
 	const struct command *command = command_find(argv[0]);
 
 	if (verb)
-		return cmd_verb_run(verb, argc, argv, run);
+		return cmd_verb_run(verb, argc, argv, command_run);
 	if (!strcmp(argv[0], "help"))
 		return explain(argc - 1, argv + 1);
 	if (!command) {
@@ -98,8 +105,7 @@ static int run(int argc, char **argv)
 		return brief_help();
 	}
 	cmd_name = command->name;
-	cmd_workdir_begin();
-	return command->main(argc, argv);
+	return command_run(argc, argv);
 }
 
 /* As "head" does when it has enough.  Where SIGPIPE is not ignored, that ends us in silence. */

@@ -226,10 +226,10 @@ void cmd_workdir_survive(void)
 	free(conf);
 }
 
-void cmd_workdir_begin(void)
+void cmd_workdir_begin(const char *command)
 {
 	for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++) {
-		if (strcmp(commands[i].name, cmd_name))
+		if (strcmp(commands[i].name, command))
 			continue;
 		cmd_workdir_leave();
 		if (commands[i].halts)

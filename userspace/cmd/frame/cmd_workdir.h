@@ -6,8 +6,8 @@
 #ifndef TOCSIN_CMD_WORKDIR_H
 #define TOCSIN_CMD_WORKDIR_H
 
-/* Calls the next two as cmd_name needs, unless that command has files to open first. */
-void cmd_workdir_begin(void);
+/* Calls the next two as @command needs, unless it has files to open first. */
+void cmd_workdir_begin(const char *command);
 
 /* Changes to the root directory. Relative paths are of no use afterwards. */
 void cmd_workdir_leave(void);

@@ -273,9 +273,9 @@ static void nodes_print(struct writer *writer)
 		if (has_subnets(writer, &conf->cluster.node[i]))
 			line(writer, "node_name", conf->cluster.node[i].name);
 	if (conf_has_routed_path(conf))
-		fprintf(stderr, "cmmakepkg: warning: the package can run on only %u of %u nodes; "
-			"for the others, add an --address in their subnet\n", fit_count(writer),
-			conf->cluster.node_count);
+		cmd_error("warning: the package can run on only %u of %u nodes; for the others, "
+			  "add an --address in their subnet", fit_count(writer),
+			  conf->cluster.node_count);
 }
 
 static bool is_wanted(const struct recipe *recipe, const char *node)
