@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The verbs of tocsin, by the requests that reach cmcld and cmclconfd."""
+import json
 import os
 import re
 import subprocess
@@ -108,6 +109,26 @@ def typed_name():
         assert "there is one kind of halt" in node.tocsin("stop", "-a", "web")[2]
 
 
+def advice(node):
+    """The id, object, remedy and command of each problem."""
+    return [(each["id"], each["object"], each["remedy"], each["command"])
+            for each in json.loads(node.tocsin("status", "-vf", "json")[1])["problems"]]
+
+
+def advice_of_need():
+    """a package that would not fail over for want of another gets the advice of that one"""
+    status = recorded()
+    web, db = (named(status, "packages", name) for name in ("web", "db"))
+    web.update(failover="dependency", dependencies=[
+        {"name": "db", "package": "db", "condition": "UP", "location": "any_node"}])
+    db.update(failover="replica", primary_of="copies")
+    with Recorder(status) as node:
+        own, cause = advice(node)
+        assert "needs only time" in cause[2] and own[2:] == (f"For db: {cause[2]}", cause[3]), own
+        db.update(failover="no_node", nodes=[each for each in db["nodes"] if each["current"]])
+        assert [each[2] for each in advice(node)] == ["For db: Give it another node."]
+
+
 def start_keeps_orders():
     """start enables the package and the nodes where it has failed, but no node of cmmodpkg -d"""
     status = recorded()
@@ -200,4 +221,4 @@ def move_of_primary():
 
 
 TESTS = [options_with_values, help_of_names, overview, move_of_primary, listed,
-         same_as_commands, typed_name, start_keeps_orders, logs]
+         same_as_commands, typed_name, advice_of_need, start_keeps_orders, logs]

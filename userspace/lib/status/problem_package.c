@@ -438,19 +438,27 @@ bool problem_needs_node(const json_t *package, const char *name)
 	return !base_json_is(package, "state", "running") || lacks_failover(package);
 }
 
-/* Return: true if a package that it needs would not fail over either, and that was added. */
+static void find_failover(const struct problem_search *search, const json_t *package);
+
+/* Return: true if a package that it needs would not fail over either; its advice was added. */
 static bool find_unprotected_need(const struct problem_search *search, const json_t *package)
 {
-	const json_t *first = problem_first_unprotected(search, package);
+	const json_t *first = problem_first_unprotected(search, package), *cause;
 	char why[TEXT_MAX], remedy[TEXT_MAX], command[TEXT_MAX];
+	json_auto_t *problems = json_array();
+	struct problem_search own = *search;
 
 	if (!first || !base_json_is(package, "failover", "dependency"))
 		return false;
+	own.list = problems;
+	find_failover(&own, first);
+	cause = json_array_get(problems, 0);
 	base_str_print(why, sizeof(why), "it needs %s, which would stay down", name_of(first));
-	base_str_print(remedy, sizeof(remedy), "Let %s fail over first.", name_of(first));
+	base_str_print(remedy, sizeof(remedy), "For %s: %s", name_of(first),
+		       base_json_text_or(cause, "remedy", "Give it another node."));
 	base_str_print(command, sizeof(command), "tocsin status -v %s", name_of(first));
 	problem_add(search, "no_failover_node", name_of(package), .why = why, .remedy = remedy,
-		    .command = command);
+		    .command = base_json_text_or(cause, "command", command));
 	return true;
 }
 
