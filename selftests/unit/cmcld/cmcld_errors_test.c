@@ -41,6 +41,29 @@ static void it_explains_a_disabled_node_until_the_next_run_there(void **state)
 	assert_null(cmcld_errors_on(&errors, "web", &status, 1));
 }
 
+static void it_ends_when_another_node_has_overcome_it(void **state)
+{
+	struct pkg_status status = { .run = 4, .node = 1, .state = PKG_STARTING };
+
+	errors.count = 0;
+	status.disabled[0] = 6;
+	cmcld_errors_set(&errors, "web", 1, 1, "unknown directive");
+	cmcld_errors_set(&errors, "web", 2, 2, "unknown directive");
+	cmcld_errors_set(&errors, "web", 3, 3, "disk is full");
+	cmcld_errors_follow(&errors, "web", &status);
+	assert_non_null(cmcld_errors_on(&errors, "web", &status, 2));
+	status.state = PKG_RUNNING;
+	assert_null(cmcld_errors_on(&errors, "web", &status, 2));
+	assert_non_null(cmcld_errors_on(&errors, "web", &status, 3));
+
+	/* The repair on node 1 says nothing about a failure after it. */
+	cmcld_errors_set(&errors, "web", 2, 5, "unknown directive");
+	status.run = 6;
+	cmcld_errors_follow(&errors, "web", &status);
+	assert_non_null(cmcld_errors_on(&errors, "web", &status, 2));
+	errors.count = 0;
+}
+
 static void an_awaited_probe_is_no_error_and_ends_with_its_start(void **state)
 {
 	struct pkg_status status = { .run = 6, .node = 1, .state = PKG_STARTING };
@@ -73,6 +96,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(it_belongs_to_one_run_and_to_a_failure),
 		cmocka_unit_test(it_explains_a_disabled_node_until_the_next_run_there),
+		cmocka_unit_test(it_ends_when_another_node_has_overcome_it),
 		cmocka_unit_test(an_awaited_probe_is_no_error_and_ends_with_its_start),
 		cmocka_unit_test(the_oldest_makes_room),
 	};

@@ -66,23 +66,23 @@ static void resets_of_nodes(void **state)
 	s.fact.by = 1;
 	says(1, &s, "node failed: package web had n2 reset");
 	s.why = PKG_WHY_RUN_TIMEOUT;
-	says(0, &s, "start timed out; n2 was reset for it");
+	says(0, &s, "an earlier start timed out; n2 was reset for it");
 	s.reset = PKG_RESET_LAST;
 	s.resets = 2;
-	says(0, &s, "start timed out; n2 was reset for it; disabled after 2 resets within "
-	     "1 h: fix the cause, then run tocsin start web");
+	says(0, &s, "an earlier start timed out; n2 was reset for it; disabled after 2 resets "
+	     "within 1 h: fix the cause, then run tocsin start web");
 	s.resets = 0;
-	says(0, &s, "start timed out; n2 was reset for it; disabled by its "
+	says(0, &s, "an earlier start timed out; n2 was reset for it; disabled by its "
 	     "fail_fast_limit: fix the cause, then run tocsin start web");
 	s.resets = 1;
 	conf->package[0].fail_fast_period_ns = 5400 * CORE_NS_PER_S;
-	says(0, &s, "start timed out; n2 was reset for it; disabled after 1 reset within "
-	     "90 min: fix the cause, then run tocsin start web");
+	says(0, &s, "an earlier start timed out; n2 was reset for it; disabled after 1 reset "
+	     "within 90 min: fix the cause, then run tocsin start web");
 	s.auto_run = true;
-	says(0, &s, "start timed out; n2 was reset for it");
+	says(0, &s, "an earlier start timed out; n2 was reset for it");
 	s.reset = PKG_RESET_DENIED;
 	s.fact = (struct pkg_fact){ 0 };
-	says(0, &s, "start timed out; its node was not reset: the quorum or other "
+	says(0, &s, "an earlier start timed out; its node was not reset: the quorum or other "
 	     "packages need it");
 	s.why = PKG_WHY_ADMIN;
 	says(0, &s, "an administrator started or moved it");
@@ -135,6 +135,8 @@ static void starts_that_fail(void **state)
 	s.fact.step = PKG_STEP_SERVICE;
 	s.fact.step_name = pkg_name_digest("httpd");
 	says(0, &s, "start timed out at service httpd");
+	s.state = PKG_RUNNING;
+	says(0, &s, "an earlier start timed out at service httpd");
 }
 
 static void what_is_over_is_told_as_past(void **state)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_errors.h"
 
+#include <assist/assist_error.h>
 #include <base/base.h>
 
 static int index_of(const struct cmcld_errors *errors, const char *package, u16 node, bool awaited)
@@ -55,8 +56,8 @@ void cmcld_errors_follow(struct cmcld_errors *errors, const char *package,
 {
 	int at = index_of(errors, package, status->node, false);
 
-	if (at >= 0 && status->run > errors->entry[at].run)
-		errors->entry[at].outdated = true;
+	if (at >= 0 && status->run > errors->entry[at].run && !errors->entry[at].next_run)
+		errors->entry[at].next_run = status->run;
 	if (status->state != PKG_STARTING)
 		cmcld_errors_await(errors, package, status->node, status->run, "");
 }
@@ -106,11 +107,29 @@ static bool has_node(const u8 *nodes, u16 node)
 	return nodes[(node - 1) / 8] >> (node - 1) % 8 & 1;
 }
 
+/* A run that fails replaces the entry of its node, so an entry with a next run was overcome. */
+static bool is_overcome(const struct cmcld_errors *errors, const struct cmcld_error *error)
+{
+	for (int at = 0; at < errors->count; at++) {
+		const struct cmcld_error *other = &errors->entry[at];
+
+		if (other->next_run > error->run && !strcmp(other->package, error->package) &&
+		    assist_error_same(other->text, error->text))
+			return true;
+	}
+	return false;
+}
+
 const struct cmcld_error *cmcld_errors_on(const struct cmcld_errors *errors, const char *package,
 					  const struct pkg_status *status, u16 node)
 {
 	int at = node && has_node(status->disabled, node) && !has_node(status->barred, node) ?
 		 index_of(errors, package, node, false) : -1;
 
-	return at >= 0 && !errors->entry[at].outdated ? &errors->entry[at] : NULL;
+	if (at < 0 || errors->entry[at].next_run)
+		return NULL;
+	if (status->state == PKG_RUNNING && !status->failing &&
+	    is_overcome(errors, &errors->entry[at]))
+		return NULL;
+	return &errors->entry[at];
 }

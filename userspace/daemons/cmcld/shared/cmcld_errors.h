@@ -13,14 +13,14 @@
 #define CMCLD_ERRORS_MAX	64
 
 /*
- * @outdated: a later run has begun on that node
+ * @next_run: the first later run that has begun on that node; 0: none
  * @awaited: this is no error, but says how the probe fails that a start waits for
  */
 struct cmcld_error {
 	char package[CONF_NAME_MAX + 1];
 	u16 node;
-	u32 run;
-	bool outdated, awaited;
+	u32 run, next_run;
+	bool awaited;
 	char text[ASSIST_OUTPUT_MAX];
 };
 
@@ -49,7 +49,10 @@ const struct cmcld_error *cmcld_errors_current(const struct cmcld_errors *errors
 /* How the probe fails that the start in @status waits for; or NULL. */
 const char *cmcld_errors_awaited(const struct cmcld_errors *errors, const char *package,
 				 const struct pkg_status *status);
-/* The error of the last run on @node, if that has disabled switching there; or NULL. */
+/*
+ * The error of the last run on @node, if that has disabled switching there; or NULL.  Also NULL
+ * while the package runs, if another node has since overcome the same error.
+ */
 const struct cmcld_error *cmcld_errors_on(const struct cmcld_errors *errors, const char *package,
 					  const struct pkg_status *status, u16 node);
 

@@ -245,6 +245,9 @@ struct cmcld_why_facts cmcld_why_print(const struct conf *conf, u16 package,
 		say_restarting(&s);
 		return s.facts;
 	}
+	if (status->state == PKG_RUNNING && status->why >= PKG_WHY_RUN_NO_RESTART &&
+	    status->why <= PKG_WHY_RUN_TIMEOUT)
+		say(&s, "an earlier ");
 	say_fault(&s);
 	say(&s, "%s", cmcld_why_migration(conf, package, status, (char[CMCLD_WHY_MAX]){ 0 }));
 	say_stall(&s);
