@@ -119,7 +119,9 @@ MEANINGS = {
     "retire": "cmhaltnode; cmapplyconf; cmkeygen -r; cmdeploycl --retire",
     r"move( -v)? m2\b": r"cmmovepkg\1 p4", rf"move {ON_NODE}": r"cmmovepkg -n \2 \1",
     "maintain --end": "cmmodpkg -m off", "maintain": "cmmodpkg -m on",
-    rf"start --enable {ON_NODE}": r"cmmodpkg -e -n \2 \1", "start --enable": "cmmodpkg -e",
+    r"start --enable (\w[\w-]*)((?: node\d)+)$":
+        lambda call: f"cmmodpkg -e{call[2].replace(' ', ' -n ')} {call[1]}",
+    "start --enable": "cmmodpkg -e",
     r"start ([pm]\d|db|db-primary)$": r"cmmodpkg -e \1; cmrunpkg \1",
     "start(?= --bring-back)": "cmrunnode", rf"stop {ON_NODE}": r"cmhaltpkg -n \2 \1",
     r"start(?= node\d$)": "cmrunnode", r"stop(?=( -f)? node\d$)": "cmhaltnode",

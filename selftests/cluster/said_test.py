@@ -151,6 +151,7 @@ def test_now():
         "tocsin start --enable p1 node2", "tocsin start node2", "tocsin start --cluster",
         "tocsin move p1 node1", "tocsin move p1 node2"))
     assert right(command="tocsin start --enable p1 node1")
+    assert right(command="tocsin start --enable p1 node1 node2")
 
 
 def test_alerts():

@@ -143,7 +143,7 @@ def enable_node(stage):
         one["switching"] = False
     stage.cluster.packages[0]["failover"] = "no_node"
     stage.open()
-    page.until_text("#problems", "tocsin start --enable web n2", "Enable web on n2")
+    page.until_text("#problems", "tocsin start --enable web n2 n3", "Enable web on n2")
     page.run(f"{_row('web')}.click()")
     for button in ("#problems button", "#package-list [open] > p:last-of-type > :last-child"):
         page.click(button)

@@ -80,6 +80,7 @@ def same_as_commands():
                               ("start -t n2", "cmrunnode -t n2"),
                               ("start --enable web", "cmmodpkg -e web"),
                               ("start --enable web n2", "cmmodpkg -e -n n2 web"),
+                              ("start --enable web db n3 n2", "cmmodpkg -e -n n3 -n n2 web db"),
                               ("maintain -t web n2", "cmmodpkg -m on -t -n n2 web"),
                               ("maintain --end web", "cmmodpkg -m off web"),
                               ("stop -t --cluster", "cmhaltcl -t"),
@@ -92,7 +93,7 @@ def same_as_commands():
             assert timeless(said[3]) == timeless(wanted[3]), (verb, said, wanted)
         for line in ("move web nn2", "stop web nn2", "stop n2 web", "stop", "start", "logs",
                      "move web -n", "delete -f", "delete --cluster web", "stop --cluster web",
-                     "start --enable web nn2",
+                     "start --enable web nn2", "start --enable web nn2 n3", "move web n2 n3",
                      "maintain web nn2", "reload wbe", "apply", "apply . web.conf", "save", "add",
                      "add n4 n5", "add -q qs n4", "retire -f", "retire --site a n2", "patch"):
             code, _, said, requests = node.tocsin(*line.split())
@@ -113,6 +114,32 @@ def advice(node):
     """The id, object, remedy and command of each problem."""
     return [(each["id"], each["object"], each["remedy"], each["command"])
             for each in json.loads(node.tocsin("status", "-vf", "json")[1])["problems"]]
+
+
+def failed_nodes():
+    """status lists each node that a failed start has disabled, and one command enables them all"""
+    status = recorded()
+    web = named(status, "packages", "web")
+    web["failover"] = "ready"
+    _, second, third = web["nodes"]
+    third.update(switching=False, unready="start")
+    with Recorder(status) as node:
+        assert [each[::3] for each in advice(node)] == [
+            ("standby_not_ready", "tocsin start --enable web n3")]
+        assert node.tocsin("status", "--nagios")[0] == 1
+        said = node.tocsin("status", "web")[1]
+        assert "package web: degraded\nn3 is not ready for web" in said, said
+        assert "not ready" not in node.tocsin("status", "db")[1]
+        third["on_purpose"] = True
+        assert not advice(node)
+        second.update(switching=False, unready="start")
+        web["failover"] = "no_node"
+        assert [each[::3] for each in advice(node)] == [
+            ("no_failover_node", "tocsin start --enable web n2")]
+        del third["on_purpose"]
+        assert [each[::3] for each in advice(node)] == [
+            (kind, "tocsin start --enable web n2 n3")
+            for kind in ("no_failover_node", "standby_not_ready")]
 
 
 def advice_of_need():
@@ -221,4 +248,4 @@ def move_of_primary():
 
 
 TESTS = [options_with_values, help_of_names, overview, move_of_primary, listed,
-         same_as_commands, typed_name, advice_of_need, start_keeps_orders, logs]
+         same_as_commands, typed_name, failed_nodes, advice_of_need, start_keeps_orders, logs]

@@ -8,13 +8,13 @@ const LEVELS = { critical: "bad", warning: "warn" };
 const PASSING = new Set(["package_changing", "node_changing"]);
 const OUTAGES = new Set(["package_down", "package_failed", "package_halt_failed"]);
 
-/* The commands that the page can give, with kind and verb of their action. */
+/* The commands that the page can give, with kind and verb of their action. It takes one node. */
 const COMMANDS = [
 	[/^tocsin start --cluster$/, "cluster", "run"],
 	[/^tocsin start (?<name>\w\S*)$/, "node", "run"],
 	[/^tocsin stop -f (?<name>\w\S*)$/, "node", "halt"],
 	[/^tocsin start (?<name>\w\S*)$/, "package", "enable"],
-	[/^tocsin start --enable (?<name>\w\S*)( (?<node>\S+))?$/, "package", "enable"],
+	[/^tocsin start --enable (?<name>\w\S*)( (?<node>\S+)( \w\S*)*)?$/, "package", "enable"],
 	[/^tocsin stop (?<name>\w\S*)( (?<node>\S+))?$/, "package", "halt"],
 	[/^tocsin move (?<name>\w\S*)( (?<node>\S+))?$/, "package", "move"],
 	[/^tocsin maintain --end (?<name>\w\S*)$/, "package", "resume"],

@@ -149,23 +149,34 @@ static bool are_nodes(struct verb_call *call)
 
 /*
  * "web n2" stands for "-n n2 web". After a typo in "n2", the command would act on web anywhere.
+ * @most: how many nodes may follow the packages
  * Return: CMD_OK, or CMD_FAILED after a message.
  */
-static int last_node_take(struct verb_call *call)
+static int last_nodes_take(struct verb_call *call, int most)
 {
-	if (call->operand_count < 2)
+	const int given = call->operand_count;
+
+	if (given < 2)
 		return CMD_OK;
-	if (is_node(call, call->operands[call->operand_count - 1])) {
+	while (call->operand_count > 1 && given - call->operand_count < most &&
+	       is_node(call, call->operands[call->operand_count - 1]))
+		call->operand_count--;
+	for (int i = call->operand_count; i < given; i++) {
 		add(call, "-n");
-		add(call, call->operands[--call->operand_count]);
-		call->operands[call->operand_count] = NULL;
+		add(call, call->operands[i]);
 	}
+	call->operands[call->operand_count] = NULL;
 	for (char **name = call->operands; call->status && *name; name++)
 		if (!view_find(call->status, "packages", *name))
 			return cmd_error("%s is %s, so nothing was done; tocsin status has the "
 					 "names", *name, is_node(call, *name) ?
 					 "a node, and must come last" : "no package and no node");
 	return CMD_OK;
+}
+
+static int last_node_take(struct verb_call *call)
+{
+	return last_nodes_take(call, 1);
 }
 
 /* ---- the command ---- */
@@ -235,7 +246,7 @@ int verb_start(struct verb_call *call)
 		return cmd_usage_error("name a package or a node, or give --cluster");
 	if (option_take(call, "--enable")) {
 		add(call, "-e");
-		return last_node_take(call) ?: finish(call, "cmmodpkg");
+		return last_nodes_take(call, CONF_NODES_MAX) ?: finish(call, "cmmodpkg");
 	}
 	if (are_nodes(call))
 		return finish(call, "cmrunnode");

@@ -52,7 +52,7 @@ const struct cmd_verb cmd_verbs[] = {
 	} },
 	{ "start", "start a package, also after a stop or a failure; or a node",
 	  " -n -w --powered-off ", verb_start, .help = {
-	.usage = "[-v] [--enable] PACKAGE... [NODE]\nNODE...\n--cluster",
+	.usage = "[-v] PACKAGE... [NODE]\n[-v] --enable PACKAGE... [NODE]...\nNODE...\n--cluster",
 	.text =
 	"Starts packages, on NODE if it is named, and waits until they run. This undoes\n"
 	"tocsin stop, so they fail over again. It does what cmmodpkg -e and cmrunpkg do, and\n"
@@ -63,7 +63,7 @@ const struct cmd_verb cmd_verbs[] = {
 	"With only nodes it calls cmrunnode: they join the cluster, or leave their standby.\n"
 	"\n"
 	"  -v         say what is done\n"
-	"  --enable   only enable AUTO_RUN, or with NODE that node, also while the package runs\n"
+	"  --enable   only enable AUTO_RUN, or the named nodes, also while the package runs\n"
 	"             elsewhere. It calls cmmodpkg -e, and does not wait for a start\n"
 	"  --bring-back\n"
 	"             with nodes: then move back the packages that left for the standby\n"

@@ -93,6 +93,12 @@ static int lead_rank(const json_t *problem)
 	       (json_object_get(problem, "error") || problem_awaits_probe(problem));
 }
 
+/* The overview of named packages has no list, so the lead has to say why one is degraded. */
+static bool is_only_place(const json_t *problem, const struct view_filter *filter)
+{
+	return filter->packages && problem_severity(problem) == PROBLEM_WARNING;
+}
+
 /* Scripts count the lines of the tables, so a pipe gets nothing before them. */
 static json_t *lead_of(const json_t *status, const struct view_filter *filter)
 {
@@ -101,10 +107,11 @@ static json_t *lead_of(const json_t *status, const struct view_filter *filter)
 
 	if (filter->piped || filter->level != VIEW_ALL || filter->nodes)
 		return lead;
-	for (int rank = 3; rank; rank--)
+	for (int rank = 3; rank >= 0; rank--)
 		json_array_foreach(problems_of(status), at, problem)
 			if (lead_rank(problem) == rank && json_array_size(lead) < LEAD_MAX &&
-			    is_wanted(problem, status, filter))
+			    is_wanted(problem, status, filter) &&
+			    (rank || is_only_place(problem, filter)))
 				json_array_append(lead, problem);
 	return lead;
 }

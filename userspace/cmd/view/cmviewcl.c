@@ -187,7 +187,8 @@ static int sites_expand(const json_t *status, struct view *view)
 static json_t *reports_for(const struct view *view, json_t *status)
 {
 	const struct view_filter *filter = &view->filter;
-	bool whole = filter->level == VIEW_ALL && !filter->nodes && !filter->packages;
+	bool whole = filter->level == VIEW_ALL &&
+		     (view->overview || (!filter->nodes && !filter->packages));
 
 	if (view->reports)
 		return json_incref(view->reports);

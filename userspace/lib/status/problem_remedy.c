@@ -16,6 +16,39 @@ const char *problem_until(const json_t *node)
 	return base_json_is(node, "until", "command") ? "that is enabled again" : NULL;
 }
 
+/* An instance that was halted has no switching either. */
+static bool has_failed_on(const json_t *package, const json_t *node)
+{
+	const json_t *instance = base_json_named(json_object_get(package, "instances"),
+						 base_json_text(node, "name"));
+
+	return json_is_false(json_object_get(node, "switching")) &&
+	       !base_json_flag(node, "on_purpose") &&
+	       (!instance || base_json_is(instance, "state", "failed"));
+}
+
+struct problem_enabling problem_enabling_of(const json_t *package, const json_t *node)
+{
+	json_auto_t *names = json_array();
+	struct problem_enabling enabling;
+	const json_t *other;
+	size_t at, used;
+
+	base_str_print(enabling.command, sizeof(enabling.command), "tocsin start --enable %s",
+		       base_json_text(package, "name"));
+	json_array_foreach(json_object_get(package, "nodes"), at, other) {
+		if (other != node &&
+		    !(has_failed_on(package, node) && has_failed_on(package, other)))
+			continue;
+		status_names_add(names, base_json_text(other, "name"));
+		used = strlen(enabling.command);
+		base_str_print(enabling.command + used, sizeof(enabling.command) - used, " %s",
+			       base_json_text(other, "name"));
+	}
+	status_names(names, enabling.nodes);
+	return enabling;
+}
+
 /* The file to correct, or the room to make, may be on a volume that no node has mounted now. */
 static const char *mount_advice(const json_t *package, char text[TEXT_MAX])
 {
@@ -113,13 +146,15 @@ void problem_add_with_node(const struct problem_search *search, const json_t *pa
 	/* A standby can be ended at once; an absent node may be dead. */
 	const json_t *spare = spares.disabled ?: spares.standby ?: spares.away;
 	const char *lack = found.part ? NULL : lack_of(search, package);
+	struct problem_enabling enabling;
 	char remedy[TEXT_MAX];
 
 	found.error = error->text;
 	found.node = spare ? base_json_text(spare, "name") : found.node;
 	if (spares.disabled) {
 		found.remedy = disabled_remedy(package, spare, error, remedy);
-		found.command = "tocsin start --enable {object} {node}";
+		enabling = problem_enabling_of(package, spare);
+		found.command = enabling.command;
 	} else if (lack && !found.remedy) {
 		base_str_print(remedy, sizeof(remedy), "Repair %s on {node}. The package then "
 			       "starts by itself.", lack);

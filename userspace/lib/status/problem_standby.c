@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Problems that the nodes find when they check whether they could start their packages. */
 #include "problem_private.h"
+#include "problem_remedy.h"
 #include "reports.h"
 #include "status_drift.h"
 
@@ -59,20 +60,40 @@ static void find_errors(const struct problem_search *search, const json_t *packa
 			    "{object} runs on {part}, but could not start there again" : NULL);
 }
 
-/* A disabled node is no standby, and no_failover_node tells of the last one. */
+static bool is_last_standby(const struct problem_search *search, const char *package,
+			    const char *node)
+{
+	const json_t *problem;
+	size_t at;
+
+	json_array_foreach(search->list, at, problem)
+		if (base_json_is(problem, "id", "no_failover_node") &&
+		    base_json_is(problem, "object", package) && base_json_is(problem, "node", node))
+			return true;
+	return false;
+}
+
+/* Only a node that a command has disabled is no standby. no_failover_node tells of the last one. */
 static void find_failed_start(const struct problem_search *search, const json_t *package,
 			      const json_t *node)
 {
-	const char *name = base_json_text(node, "name");
+	const char *object = base_json_text(package, "name"), *name = base_json_text(node, "name");
+	struct problem_found found = {
+		"standby_not_ready", object, name, name, "its last start there has failed",
+		"{part} is not ready for {object}", PROBLEM_START_REMEDY, PROBLEM_START_COMMAND,
+	};
+	struct problem_enabling enabling;
 
-	if (base_json_is(node, "unready", "start") && base_json_flag(node, "switching") &&
-	    base_json_is(package, "state", "running") && !json_object_get(package, "instances") &&
-	    !(base_json_is(package, "failover", "start") &&
-	      base_json_is(package, "failover_node", name)))
-		problem_add(search, "standby_not_ready", base_json_text(package, "name"), name,
-			    name, "its last start there has failed",
-			    "{part} is not ready for {object}", PROBLEM_START_REMEDY,
-			    PROBLEM_START_COMMAND);
+	if (!base_json_is(node, "unready", "start") || base_json_flag(node, "on_purpose") ||
+	    !base_json_is(package, "state", "running") || json_object_get(package, "instances") ||
+	    is_last_standby(search, object, name))
+		return;
+	if (!base_json_flag(node, "switching")) {
+		enabling = problem_enabling_of(package, node);
+		found.remedy = PROBLEM_START_REMEDY " Enable it first.";
+		found.command = enabling.command;
+	}
+	problem_append(search, &found);
 }
 
 static struct status_drift_node drift_node(const struct problem_search *search, const json_t *node)

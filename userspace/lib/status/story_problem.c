@@ -99,7 +99,8 @@ static void say_problem(struct telling *t, const json_t *problem, bool foreign)
 
 static void say_switches(struct story_case *c, const json_t *package)
 {
-	char command[TEXT_MAX], text[TEXT_MAX];
+	struct problem_enabling enabling;
+	char text[TEXT_MAX];
 	const json_t *node;
 	size_t at;
 
@@ -111,11 +112,10 @@ static void say_switches(struct story_case *c, const json_t *package)
 		base_str_print(text, sizeof(text), "Switching is disabled for %s", c->package);
 		story_say_on(c, "now", text, name, ": it cannot start there %s%s.",
 			     until ? "until " : "now", until ?: "");
-		base_str_print(command, sizeof(command), "tocsin start --enable %s %s", c->package,
-			       name);
-		base_str_print(text, sizeof(text), "If %s is fit for it: lets it run there again.",
-			       name);
-		story_advise(c, command, text);
+		enabling = problem_enabling_of(package, node);
+		base_str_print(text, sizeof(text), "If %s %s fit for it: lets it run there again.",
+			       enabling.nodes, strcmp(enabling.nodes, name) ? "are" : "is");
+		story_advise(c, enabling.command, text);
 	}
 }
 
