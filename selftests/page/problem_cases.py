@@ -484,6 +484,11 @@ def job_failed(cluster):
     cluster.upkeep["n1"] = {"failed_jobs": [{"package": "web", "name": "backup.service"}]}
 
 
+@case(DOUBT)
+def reload_failed(cluster):
+    cluster.upkeep["n1"] = {"failed_reloads": [{"package": "web", "name": "nginx.service"}]}
+
+
 @case(YES)
 def package_frozen(cluster):
     cluster.nodes[0]["frozen"] = [{"name": "web", "cgroup": "/sys/fs/cgroup/web.slice"}]

@@ -30,6 +30,8 @@
 #define ASSIST_UNWELL_SUFFIX	".unwell"
 /* Beside a note, with a unit on each line: the jobs whose last run has failed. */
 #define ASSIST_JOBS_SUFFIX	".jobs"
+/* Beside a note, with the service's unit: its last reload has failed. */
+#define ASSIST_RELOAD_SUFFIX	".reload"
 /* Beside a note, empty: the agent is to be monitored now. The signal wakes its cmservice. */
 #define ASSIST_RECHECK_SUFFIX	".recheck"
 #define ASSIST_RECHECK_SIGNAL	SIGURG

@@ -8,18 +8,20 @@ static const json_t *reported(const struct problem_search *search, const char *n
 	return json_object_get(reports_get(search->reports, node, "cmclconfd"), list);
 }
 
-static void find_jobs(const struct problem_search *search, const json_t *package, const char *node)
+/* Adds the problem @id for each unit of the package in the @list of a node that runs it. */
+static void find_units(const struct problem_search *search, const json_t *package, const char *node,
+		       const char *list, const char *id)
 {
-	const json_t *instance = base_json_named(json_object_get(package, "instances"), node), *job;
+	const json_t *instance = base_json_named(json_object_get(package, "instances"), node), *one;
 	const char *name = base_json_text(package, "name");
 	size_t at;
 
 	if (instance ? !base_json_is(instance, "state", "running") :
 		       !base_json_is(package, "node", node))
 		return;
-	json_array_foreach(reported(search, node, "failed_jobs"), at, job)
-		if (base_json_is(job, "package", name))
-			problem_add(search, "job_failed", name, base_json_text(job, "name"), node);
+	json_array_foreach(reported(search, node, list), at, one)
+		if (base_json_is(one, "package", name))
+			problem_add(search, id, name, base_json_text(one, "name"), node);
 }
 
 static bool is_unwell(const struct problem_search *search, const json_t *package,
@@ -67,8 +69,12 @@ void problem_find_observed(const struct problem_search *search)
 	size_t at, k;
 
 	json_array_foreach(json_object_get(search->status, "packages"), at, package) {
-		json_array_foreach(json_object_get(package, "nodes"), k, node)
-			find_jobs(search, package, base_json_text(node, "name"));
+		json_array_foreach(json_object_get(package, "nodes"), k, node) {
+			const char *name = base_json_text(node, "name");
+
+			find_units(search, package, name, "failed_jobs", "job_failed");
+			find_units(search, package, name, "failed_reloads", "reload_failed");
+		}
 		/* What a partial start has left out is down on purpose. */
 		if (base_json_is(package, "state", "maintenance") &&
 		    *base_json_text(package, "node") && !json_object_get(package, "omitted"))
@@ -79,5 +85,6 @@ void problem_find_observed(const struct problem_search *search)
 bool problem_is_observed(const json_t *problem)
 {
 	return base_json_is(problem, "id", "job_failed") ||
+	       base_json_is(problem, "id", "reload_failed") ||
 	       base_json_is(problem, "id", "maintenance_fault");
 }

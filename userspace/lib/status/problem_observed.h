@@ -5,7 +5,7 @@
 
 #include "problem_private.h"
 
-/* Finds job_failed and maintenance_fault. */
+/* Finds job_failed, reload_failed and maintenance_fault. */
 void problem_find_observed(const struct problem_search *search);
 
 bool problem_is_observed(const json_t *problem);

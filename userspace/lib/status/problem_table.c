@@ -406,6 +406,12 @@ const struct problem_row problem_table[] = {
 	  "systemctl start {part}",
 	  "A unit that a timer or path of the package starts has failed. The problem ends when the "
 	  "job succeeds, or the package halts or moves." },
+	{ "reload_failed", PROBLEM_WARNING, "package", TAKEOVER_DOUBTFUL, PROBLEM_LASTING,
+	  "The last reload of {part} has failed on {node}, so {object} might not start again",
+	  READ_LOG ", and correct its files on all nodes. Then reload it again.",
+	  "tocsin reload {object}",
+	  "The unit runs on, but may have rejected the files that its next start would read. The "
+	  "problem ends when a reload succeeds, or the unit is restarted, halted or moved." },
 	{ "package_frozen", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, PROBLEM_OUTAGE,
 	  "{object} is still frozen on {part} after an isolation",
 	  "Restart cmsrvassistd on {node}, which thaws it. If that does not help, write 0 into "

@@ -83,6 +83,8 @@ static json_t *stopped_list()
 void clconfd_observed_report(const struct clconfd *daemon, json_t *answer)
 {
 	json_object_set_new(answer, "failed_jobs", notes_list(daemon, NOTES ASSIST_JOBS_SUFFIX));
+	json_object_set_new(answer, "failed_reloads",
+			    notes_list(daemon, NOTES ASSIST_RELOAD_SUFFIX));
 	json_object_set_new(answer, "unwell_services",
 			    notes_list(daemon, NOTES ASSIST_UNWELL_SUFFIX));
 	json_object_set_new(answer, "stopped_units", stopped_list());

@@ -6,8 +6,8 @@
 #include "cmclconfd.h"
 
 /*
- * Adds "failed_jobs", "unwell_services" and "stopped_units" to the answer to "standby". It waits
- * for no disk, and does not ask systemd.
+ * Adds "failed_jobs", "failed_reloads", "unwell_services" and "stopped_units" to the answer to
+ * "standby". It waits for no disk, and does not ask systemd.
  */
 void clconfd_observed_report(const struct clconfd *daemon, json_t *answer);
 

@@ -3,6 +3,8 @@
 
 /* Sets of units. */
 static json_t *jobs, *failed;
+/* The result of the last reload is noted, so that an idle unit costs no request for it. */
+static bool reload_known;
 
 static void failed_save(const struct service *service)
 {
@@ -26,6 +28,7 @@ void service_jobs_begin(const struct service *service, const struct family *fami
 	failed = failed ?: json_object();
 	json_object_clear(jobs);
 	json_object_clear(failed);
+	reload_known = false;
 	each_unit(family->members, name)
 		if (unit_is(name, ".service") && !unit_is(name, "@.service") &&
 		    (starts_jobs(service->unit) ||
@@ -49,4 +52,24 @@ void service_jobs_look(const struct service *service)
 	}
 	if (json_object_size(jobs))
 		failed_save(service);
+}
+
+/* systemd forgets the result when a start or another reload begins. */
+void service_jobs_reload_look(const struct service *service, const struct unit_state *state,
+			      bool job_ended)
+{
+	json_auto_t *units = json_object();
+	char path[BASE_PATH_MAX];
+	const char *result;
+
+	reload_known &= !job_ended;
+	if (reload_known || strcmp(state->active, "active") || !unit_is(service->unit, ".service"))
+		return;
+	result = service_bus_property(service->unit, "ReloadResult");
+	if (!*result)
+		return;
+	if (strcmp(result, "success"))
+		utf8_object_set_new(units, service->unit, json_true());
+	base_str_print(path, sizeof(path), "%s" ASSIST_RELOAD_SUFFIX, service->note);
+	reload_known = !service_members_save(path, units);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The jobs that the timers and paths of a family start. One that fails is no failure of the
- * service, so it is only noted for the list of problems (ASSIST_JOBS_SUFFIX).
+ * The jobs that the timers and paths of a family start, and the reloads of its unit. One that fails
+ * is no failure of the service, so it is only noted for the list of problems.
  */
 #ifndef CMSERVICE_JOBS_H
 #define CMSERVICE_JOBS_H
@@ -12,5 +12,8 @@
 void service_jobs_begin(const struct service *service, const struct family *family);
 /* Note those whose last run has failed. */
 void service_jobs_look(const struct service *service);
+/* Note whether the unit's last reload has failed. @job_ended: one may have ended meanwhile. */
+void service_jobs_reload_look(const struct service *service, const struct unit_state *state,
+			      bool job_ended);
 
 #endif

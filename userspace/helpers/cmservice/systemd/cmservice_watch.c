@@ -144,6 +144,7 @@ bool service_unit_watch(struct service *service, u64 until_ns)
 				    service->unit);
 			service->restarted_ns = base_clock_ns();
 			running = state;
+			job_ended = true;
 			service_unready_set(service, true);
 			until_ns = service->probe ? 0 : until_ns;
 		}
@@ -158,6 +159,7 @@ bool service_unit_watch(struct service *service, u64 until_ns)
 		if (members == HEALTH_COMING)
 			service->restarted_ns = base_clock_ns();
 		service_jobs_look(service);
+		service_jobs_reload_look(service, &state, job_ended);
 		if (base_clock_ns() >= until_ns)
 			return true;
 	}
