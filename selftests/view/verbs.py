@@ -2,11 +2,12 @@
 """The verbs of tocsin, by the requests that reach cmcld and cmclconfd."""
 import json
 import os
+import pathlib
 import re
 import subprocess
 
 from manuals import completed, page, words
-from mock import PROGRAM, Mock, named, recorded
+from mock import PROGRAM, TOP, Mock, named, recorded
 
 COMMANDS = {"status": "cmviewcl", "why": "cmwhy", "logs": "cmreadlog", "start": "cmmodpkg",
             "stop": "cmhaltpkg", "restart": "cmrestartpkg", "reload": "cmdo", "move": "cmmovepkg",
@@ -215,6 +216,22 @@ def help_of_names():
             assert code == 2 and not out and meant in said.split(), said
 
 
+def help_in_messages():
+    """each tocsin help NAME of a message or script is answered"""
+    names = set()
+    for path in pathlib.Path(TOP, "userspace").rglob("*"):
+        if path.is_file():
+            joined = re.sub(r'(\\n)?"[\s\\]*"', lambda gap: " " * bool(gap[1]),
+                            path.read_text(errors="replace"))
+            names.update(re.findall(r"tocsin help +(\w[\w-]*)", joined))
+    assert {"deploy", "TOC_MARGIN", "quorum_server_down"} < names, names
+    # A placeholder, and two words that go on with a sentence.
+    names -= {"NAME", "also", "and"}
+    with Recorder(recorded()) as node:
+        unknown = [name for name in sorted(names) if node.tocsin("help", name)[0]]
+    assert not unknown, unknown
+
+
 def overview():
     """status has one word for a state, the replicas, an old definition, and Nagios' exit status"""
     status = recorded()
@@ -247,5 +264,5 @@ def move_of_primary():
     assert moves[0] == moves[1] and moves[0][3], moves
 
 
-TESTS = [options_with_values, help_of_names, overview, move_of_primary, listed,
+TESTS = [options_with_values, help_of_names, help_in_messages, overview, move_of_primary, listed,
          same_as_commands, typed_name, failed_nodes, advice_of_need, start_keeps_orders, logs]

@@ -186,7 +186,7 @@ static void results_name_node_package_and_log(void **state)
 	a.fact.step_name = pkg_name_digest("/opt/s1");
 	answers(&a, "db: the package could not be halted and may have left parts behind: halt "
 		"script failed: read /var/log/db on n1, then tocsin stop db to try again; see "
-		"halt-aborted.rst");
+		"tocsin help package_halt_failed");
 	a = (struct pkg_action){ .result = PKG_E_RUNNING, .node = 2 };
 	answers(&a, "web: the package is running already, node n2");
 	a = (struct pkg_action){ .result = PKG_E_HALTING, .package = UINT16_MAX };

@@ -265,7 +265,7 @@ static void the_chosen_timeouts_outlast_the_pause(void **state)
 
 		survey_times_choose(report, rows[i].pause_s, &times);
 		assert_int_equal(times.chosen.timing.timeout_ns / BASE_NS_PER_S, rows[i].timeout_s);
-		assert_true(i < 3 ? !*times.why : !!strstr(times.why, "see tuning.rst.\n"));
+		assert_true(i < 3 ? !*times.why : !!strstr(times.why, "for another pause.\n"));
 	}
 }
 

@@ -59,7 +59,8 @@ enum mark checklist_power_tie(const struct subject *node)
 	for (u16 i = 0; i < cluster->node_count; i++) {
 		if (cluster->node[i].fence_count)
 			continue;
-		checklist_note(node, "Or give each node a fence device; see two-nodes.rst.");
+		checklist_note(node, "Or give each node a fence device; see tocsin help "
+			       "FENCE_AGENT.");
 		return MISSING;
 	}
 	if (!fencing_of(node->status))

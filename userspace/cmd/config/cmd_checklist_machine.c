@@ -33,8 +33,8 @@ enum mark checklist_cloud_timeouts(const struct subject *node)
 	if (!cloud)
 		return base_json_is(node->facts, "cloud", "") ? NOT_NEEDED : UNKNOWN;
 	if (!cloud->pause_s) {
-		checklist_note(node, "No figure is known for the pauses of %s; see tuning.rst.",
-			       cloud->name);
+		checklist_note(node, "No figure is known for the pauses of %s; see tocsin help "
+			       "MEMBER_TIMEOUT.", cloud->name);
 		return NOT_NEEDED;
 	}
 	checklist_note(node, "%s pauses a machine for up to %u s, and a node survives %llu ms.",

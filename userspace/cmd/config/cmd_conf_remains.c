@@ -55,8 +55,9 @@ static void service_warn(const struct conf *conf, const struct conf_package *pac
 		database_warn(conf, package, service);
 	if (guest)
 		cmd_error("warning: nothing keeps libvirt from starting the guest %s on two nodes "
-			  "now, which would destroy its disks; undefine it on all nodes but one, "
-			  "as installation.rst describes",
+			  "now, which would destroy its disks; undefine it on all nodes but one "
+			  "with virsh undefine --keep-nvram, and add --keep-tpm if the state of "
+			  "its TPM is on shared storage",
 			  conf_service_param(conf, package, service, guest));
 }
 

@@ -42,8 +42,8 @@ static void judge(struct walk *walk, const char *from, const char *to, const cha
 
 	if (lost)
 		fprintf(stderr, "node %s: %s: HEARTBEAT_IP %s does not reach %s in another subnet: "
-			"%s; if that node is up, check the routes of both, and see "
-			"network.rst\n", walk->node->name,
+			"%s; if that node is up, check the routes of both\n",
+			walk->node->name,
 			is_new ? "error" : "warning", from, peer, base_json_text(answer, "error"));
 	if (json_object_get(answer, "detour"))
 		fprintf(stderr, "node %s: warning: heartbeats from %s to %s leave through %s, and "

@@ -47,7 +47,7 @@ static void judge_crash_kernel(const struct examination *exam, const char *node,
 		examine_found(exam, node, "no crash kernel is loaded\na reset leaves no dump, and "
 			      "cmcrash cannot say why the node went down\n%s",
 			      base_json_flag(facts, "no_apt") ?
-			      "set up kdump and reboot; see installation.rst, The crash kernel" :
+			      "set up kdump and reboot; /sys/kernel/kexec_crash_loaded must be 1" :
 			      "install kdump-tools and reboot; kdump-config show must say "
 			      "\"ready to kdump\"");
 	if (base_json_flag(facts, "crash_kernel_unlimited"))

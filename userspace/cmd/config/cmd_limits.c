@@ -111,8 +111,7 @@ void cmd_limits_check(const struct conf *conf, const struct conf *old, struct co
 		base_str_print(error.found, sizeof(error.found), "%u %s", need, limit->what);
 		base_str_print(error.allowed, sizeof(error.allowed), "allowed: up to %u",
 			       limit->max);
-		CONF_SAY(error.remedy, limit->remedy,
-			 "; see configuration.rst, Holds and attributes");
+		CONF_SAY(error.remedy, limit->remedy);
 		if (error.severity == CONF_ERROR) {
 			conf_report_add(report, &error);
 		} else {

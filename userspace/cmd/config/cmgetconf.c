@@ -20,7 +20,7 @@ static const struct cmd_help help = {
 	"output. Applied again, it changes nothing.\n\n"
 	"  -p PACKAGE     the file of this package instead\n"
 	"  -P DIRECTORY   the files of all packages, DIRECTORY/PACKAGE.conf each\n"
-	"  -t             the file of tape drives (tape-file.rst)\n"
+	"  -t             the file of tape drives\n"
 	"  --history      list the last 50 configurations and the changes of cmpgconf, with\n"
 	"                 time, user and node; or show what one GENERATION has changed, or\n"
 	"                 the difference between two\n"

@@ -40,7 +40,7 @@ const char deploy_node_inspect[] =
 	"build='dkms autoinstall'\n"
 	"! command -v dpkg-reconfigure >/dev/null || build='dpkg-reconfigure tocsin-dkms'\n"
 	"said=$(LC_ALL=C modprobe tocsin 2>&1) || case $said in *[Kk]ey\\ *)\n"
-	"  fail \"$said; enrol the module's key: see installation.rst, Secure Boot\" ;; esac\n"
+	"  fail \"$said; enrol the module's key: see tocsin help module_not_loaded\" ;; esac\n"
 	"modprobe tocsin || fail \"($build builds the module, or says what is missing)\"\n"
 	"kdump=kdump\n"
 	"! command -v apt-get >/dev/null || kdump=kdump-tools\n"

@@ -16,7 +16,7 @@ enum { CMD_FENCE_AGENT = 1100, CMD_FENCE_PARAM, CMD_FENCE_FILE };
 
 #define CMD_FENCE_HELP(indent) \
 	"  --fence-agent NAME\n" \
-	indent "the agent of a fence device, such as fence_ipmilan; see two-nodes.rst\n" \
+	indent "the agent of a fence device, such as fence_ipmilan\n" \
 	"  --fence-param NAME=VALUE\n" \
 	indent "a parameter of that agent; once for each\n" \
 	"  --fence-file FILE\n" \

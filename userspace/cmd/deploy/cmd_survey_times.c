@@ -70,7 +70,7 @@ static void say_cost(struct survey_times *times)
 		say(times, "In return, the packages of a failed node wait for %llu ms instead of "
 		    "%llu ms.\n", (timing.timeout_ns + margin_ns) / MS,
 		    (usual_ns + margin_ns) / MS);
-	say(times, "The option --pause chooses the timeouts for another pause; see tuning.rst.\n");
+	say(times, "The option --pause chooses the timeouts for another pause.\n");
 }
 
 void survey_times_choose(const json_t *report, int pause_s, struct survey_times *times)

@@ -360,12 +360,13 @@ static const struct fault {
 	{ "data",
 	  "Both commands must use the package's address. If they do, let the service keep its "
 	  "data on the package's storage, under the same name on all nodes, and save each write "
-	  "before it answers; see operating.rst.",
+	  "before it answers.",
 	  true },
-	{ "boot", "Read the node's console, and see not-joining.rst.", true },
+	{ "boot", "Read the node's console. If it has booted, run tocsin status -v there.", true },
 	{ "refused", "Remove that obstacle, or take the node out of the package's list.", true },
 	{ "migration", "Repair that. The package's log on both nodes says more.", true },
-	{ "halt", "Repair the stop (see halt-aborted.rst), and run tocsin drill --restore.", true },
+	{ "halt", "Repair the stop (see tocsin help package_halt_failed), and run tocsin drill "
+	  "--restore.", true },
 	{ "check", "Repair that on the node, until tocsin check accepts it.", false },
 	{ NULL, "Repair that. The package's log and the journal on that node say more.", false },
 };

@@ -39,7 +39,7 @@ static int node_check(struct drill_fence *fence)
 		return cmd_error("a drill does not switch off the node that leads it; give the "
 				 "command on another member");
 	if (!fence->node->fence_count)
-		return cmd_error("%s has no FENCE_AGENT; see two-nodes.rst", name);
+		return cmd_error("%s has no FENCE_AGENT; see tocsin help FENCE_AGENT", name);
 	return CMD_OK;
 }
 

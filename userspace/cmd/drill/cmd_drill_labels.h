@@ -13,8 +13,8 @@
 static inline void drill_labels_advise(json_t *finding, const char *node, const char *directory)
 {
 	drill_set(finding, "remedy", "Label the volume on the node that has it mounted. If %s is "
-		  "not the server's usual directory, first give it a type; see security.rst, Label "
-		  "a volume.", directory);
+		  "not the server's usual directory, first give it a type with semanage fcontext "
+		  "on all nodes.", directory);
 	drill_set(finding, "command", "cmexec %s restorecon -R %s", node, quoted(directory));
 }
 

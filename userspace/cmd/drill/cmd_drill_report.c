@@ -129,9 +129,9 @@ static void changes_print(const struct drill *drill, const json_t *files)
 			       view_text(file, "node"));
 	if (count > FILES_SHOWN)
 		printf("          and %zu more, which --json lists\n", count - FILES_SHOWN);
-	printf("Remedy:   If they are data, see operating.rst. If each node may keep its own, as "
-	       "with logs, repeat the drill with --accept PATH for each file or its "
-	       "directory.\n\n");
+	printf("Remedy:   If they are data, move them to the package's storage. If each node may "
+	       "keep its own, as with logs, repeat the drill with --accept PATH for each file or "
+	       "its directory.\n\n");
 }
 
 static json_t *changes_json(const struct drill *drill)

@@ -33,7 +33,7 @@ static const struct cmd_help help = {
 	"That needs the role PACKAGE_ADMIN.\n\n"
 	"  -a             of all nodes (default: this one)\n"
 	"  -n NODE        of this node; may be given several times\n"
-	"  -e             events only, in words (events.rst); with -o: events too\n"
+	"  -e             events only, in words; with -o: events too\n"
 	"  -o PACKAGE     the output of this package instead\n"
 	"  -p PACKAGE     only lines about this package\n"
 	"  -l LEVEL       only this and what is more urgent: critical, error, warning, notice,\n"

@@ -119,7 +119,7 @@ static int add(const char *user)
 		return CMD_FAILED;
 	fprintf(stderr, "This is %s's token; it is shown only now. Give it to nobody else.\n"
 		"A role counts on a workstation only if its USER_HOST is that host's address or\n"
-		"ANY_SERVICEGUARD_NODE; see security.rst, Roles.\n", user);
+		"ANY_SERVICEGUARD_NODE; see tocsin help USER_HOST.\n", user);
 	return CMD_OK;
 }
 

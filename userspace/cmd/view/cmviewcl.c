@@ -30,7 +30,7 @@ static const struct cmd_help help = {
 	.text =
 	"Shows cluster, nodes and packages as this node's cmcld knows them; if it does not run,\n"
 	"for root as another node's does, or what is configured. Below the tables it lists the\n"
-	"problems, each with a severity and a remedy; see problems.rst. On a terminal it begins\n"
+	"problems, each with a severity and a remedy. On a terminal it begins\n"
 	"with the critical ones, and with the error of each package that has failed.\n\n"
 	"  -v            networks, heartbeat paths, services, switching too; in every format\n"
 	"                also the problems that only other nodes and daemons know of\n"

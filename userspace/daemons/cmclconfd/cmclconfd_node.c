@@ -177,8 +177,8 @@ static bool is_free(struct clconfd *daemon, struct ipc_request *request)
 		return true;
 	clconfd_resolve_now(daemon);
 	ipc_reply_error(request, EBUSY, "another change, by node %s, is not finished; try again "
-			"in some seconds, and if that node is lost see reconfiguration.rst",
-			*staged.coordinator ? staged.coordinator : "?");
+			"in some seconds, and if that node is lost see tocsin help "
+			"node_failed", *staged.coordinator ? staged.coordinator : "?");
 	return false;
 }
 

@@ -155,7 +155,7 @@ static const char usage[] =
 	"  --ring FILE  the log ring (default " LOGRING_PATH ")\n"
 	"  --stdout     write lines to standard output instead\n"
 	"  --catalog    print the journal's catalog of the events, and end\n"
-	"  --messages   print events.rst, and end\n"
+	"  --messages   print the table of events as a page of the manual, and end\n"
 	"Example: cmlogd --stdout   # watch, with tocsin-cmlogd.service stopped\n";
 
 int main(int argc, char **argv)

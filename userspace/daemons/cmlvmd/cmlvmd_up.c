@@ -68,9 +68,9 @@ static int check(struct lvmd_work *work)
 	}
 	if (!err && !active)
 		err = ipc_job_fail(work->job, -ENODATA, "volume group %s has no logical volume "
-				   "to activate; lvcreate needs the group active by "
-				   "vgchange --systemid, see storage.rst",
-				   work->vg.name);
+				   "to activate; to create one, run cmvgchange -c n %s, "
+				   "lvcreate, and cmvgchange -c y %s",
+				   work->vg.name, work->vg.name, work->vg.name);
 	lvm_lvs_free(&lvs);
 	return err;
 }

@@ -178,6 +178,6 @@ void omd_openapi(struct omd_call *call)
 	omd_reply_json(call, 200, utf8_pack(
 		"{s:s,s:{s:s,s:s,s:s},s:o,s:{s:o}}", "openapi", "3.1.0", "info", "title",
 		"Tocsin's cluster objects", "version", TOCSIN_VERSION, "description",
-		"http-api.rst has examples.", "paths", paths, "components", "schemas",
-		schemas()));
+		"The state of a cluster, and the actions on it.", "paths", paths, "components",
+		"schemas", schemas()));
 }

@@ -16,7 +16,7 @@
 static const char usage[] =
 	"usage: cmhealthd --replicas PACKAGE [--listen PORT] [--resource NAME] [--lag SIZE]\n"
 	"Answers the health checks of load balancers for a replicated database.\n"
-	"It is the service of the package that cmmakepkg --checks-of writes; see postgresql.rst.\n"
+	"It is the service of the package that tocsin make --checks-of writes.\n"
 	"  --replicas PACKAGE  the package of the replicas\n"
 	"  --listen PORT       serve HTTP on this port; also ADDRESS:PORT\n"
 	"  --resource NAME     set this generic resource up where a read-only address may be\n"

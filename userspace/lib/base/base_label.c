@@ -47,7 +47,7 @@ bool base_label_is_missing(const char *directory, char advice[BASE_LABEL_ADVICE_
 		return false;
 	base_str_print(advice, BASE_LABEL_ADVICE_MAX, "it has no SELinux labels, which confined "
 		       "servers need; while it is mounted, run restorecon -R %s (an unusual "
-		       "directory first needs a type: see security.rst, Label a volume)",
+		       "directory first needs a type from semanage fcontext, on all nodes)",
 		       base_shell_word(directory, word, sizeof(word)));
 	return true;
 }

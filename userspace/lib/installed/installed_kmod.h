@@ -7,8 +7,8 @@
 #define INSTALLED_KMOD_ERROR_MAX	240
 /* A format for that reason. not-joining.rst has its first words as a heading. */
 #define INSTALLED_KMOD_ADVICE \
-	"tocsin.ko is not available (%s). Build or sign the module as not-joining.rst describes; " \
-	"the node then joins by itself"
+	"tocsin.ko is not available (%s). Build or sign the module (see tocsin help " \
+	"module_not_loaded); the node then joins by itself"
 
 /**
  * installed_kmod_error - what modprobe said at the last start of tocsin-cmcld.service

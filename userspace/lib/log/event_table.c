@@ -37,7 +37,7 @@ static const struct event_kind event_kinds[] = {
 	  "it",
 	  "Heartbeats (UDP) pass between the two nodes, but TCP port 5300 does not. If one of them "
 	  "is the coordinator, no package can start, halt or move. After 20 s one node withdraws, "
-	  "if the others can continue without it (see membership.rst, rule 17).",
+	  "if the others can continue without it.",
 	  "Look for a firewall between the nodes.", NULL },
 	{ "withdraws", "c27e94a1d6b84f0fa35b7c108e4f92d3", LOG_INFO,
 	  "members",
@@ -50,14 +50,14 @@ static const struct event_kind event_kinds[] = {
 	  "peer",
 	  "Node @TOCSIN_PEER@ cannot write to /var/lib/tocsin",
 	  "That node's disk is read-only, has failed or hangs, so the node cannot vote. The node "
-	  "withdraws as soon as the quorum and all packages can do without it (see node-disk.rst).",
-	  "Repair that file system.", NULL },
+	  "withdraws as soon as the quorum and all packages can do without it.",
+	  "Repair that file system (see tocsin help node_disk_failed).", NULL },
 	{ "duplicate", "9a41b7e05c3d4f28864be2d19f70a6c3", LOG_INFO,
 	  "peer, mac",
 	  "Two machines claim to be node @TOCSIN_PEER@",
 	  "The machine with this hardware address has the node's identity or one of its addresses: "
 	  "a clone, a restored backup, or a mistake. The node that ran first continues and defends "
-	  "its addresses (see membership.rst, rule 18).",
+	  "its addresses.",
 	  "Disconnect that machine from the cluster's networks.", NULL },
 	{ "membership", "1f21158564b24aa9aea2b529ea627617", LOG_INFO,
 	  "reason, peer, a, b, text",
@@ -231,7 +231,7 @@ static const struct event_kind event_kinds[] = {
 	  "A package with fail-fast has failed, or the membership protocol requires the reset. If "
 	  "the key why is purge-failed, the key text says what has kept the excluded node from "
 	  "ending its packages.",
-	  "Run cmcrash on the crash dump. crash-dumps.rst explains its report.", NULL },
+	  "Run cmcrash on the crash dump.", NULL },
 	{ "watchdog-has-reset", "d336249494664ce383fe4293fa773767", LOG_INFO,
 	  "device",
 	  "The hardware watchdog reset @TOCSIN_NODE@ before this boot",

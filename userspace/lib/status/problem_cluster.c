@@ -68,7 +68,7 @@ static void find_last_node(const struct problem_search *search)
 			    .text = "{part} has not joined yet, and no node can take over from "
 				    "{node}",
 			    .remedy = "If this lasts, let the heartbeats and TCP port 5300 pass "
-				      "between the nodes; see not-joining.rst.", .command = "");
+				      "between the nodes.", .command = "");
 	else if (lost || halted)
 		problem_add(search, lost ? "last_node" : "others_halted", .node = member,
 			    .part = lost ?: halted);
@@ -87,7 +87,7 @@ static const char *quorum_remedy(const json_t *server)
 	if (base_json_is(server, "state", "state_lost"))
 		return "It has lost its state; see tocsin help quorum_server_down.";
 	if (base_json_is(server, "state", "too_old"))
-		return "Upgrade the quorum server; see upgrading.rst.";
+		return "Upgrade the quorum server, through each release in turn.";
 	if (base_json_is(server, "state", "cannot_write"))
 		return "Repair the disk or file system of its state on {part}. It then serves "
 		       "again by itself.";

@@ -12,6 +12,11 @@ struct detail {
 static const struct detail details[] = {
 	{ "cluster_stuck",
 	  "If a member cannot write to its own disk, repair it without a reboot." },
+	{ "cluster_isolated",
+	  "Do not reboot the nodes: if the quorum returns within ISOLATION_TIMEOUT, the packages "
+	  "normally continue. One heartbeat network is enough, and UDP and TCP port 5300 must "
+	  "pass. Also repair the quorum server or lock LUN, if there is one. Do not test with "
+	  "ping, because an isolated node answers none." },
 	{ "rolling_stopped",
 	  "No new run can begin until this one is finished or aborted." },
 	{ "quorum_server_down",
@@ -33,6 +38,11 @@ static const struct detail details[] = {
 	  "One read and one write together may take an eighth of MEMBER_TIMEOUT, minus half of "
 	  "HEARTBEAT_INTERVAL. Aim at half of that, because near the limit a vote can come too "
 	  "late, and both nodes stop serving." },
+	{ "node_failed",
+	  "If the node was installing a change of the configuration, the others normally complete "
+	  "or discard that within seconds. If they still refuse further changes, and the node does "
+	  "not come back, halt the cluster and start it with --powered-off, which drops the "
+	  "change." },
 	{ "fence_blocked",
 	  "If the cluster has a quorum, you can also correct the device's parameters or change "
 	  "FENCE_POLICY with tocsin edit." },
@@ -54,16 +64,28 @@ static const struct detail details[] = {
 	  "A node whose release is older than the previous one is refused. Upgrade it through each "
 	  "release in turn. If it is the last member of a cluster of its own release, that halts "
 	  "its packages. If the message names the loaded tocsin.ko, reboot the node. An old member "
-	  "does not know the cause, and blames a firewall." },
+	  "does not know the cause, and blames a firewall. If the configurations differ, compare "
+	  "the output of cmgetconf on both sides first, because one side's changes are dropped. If "
+	  "both sides have run the packages, check all data that are not on shared disks." },
 	{ "timer_late",
 	  "TOC_MARGIN should be four times the longest delay. On a virtual machine whose clocks "
 	  "jump, each pause counts as such a delay; with a smaller margin, only reservations or "
 	  "fence devices protect the data." },
+	{ "node_disk_failed",
+	  "journalctl -k shows the fault. If the cluster also cannot agree on its members, repair "
+	  "the disk without a reboot, or the others lose their quorum. If you restore the disk "
+	  "from a backup, delete /var/lib/tocsin/member before the node boots, because old votes "
+	  "can let a second cluster form." },
 	{ "kernel_lacks_module",
 	  "Install the headers' metapackage, such as linux-headers-amd64, so that each later "
 	  "kernel brings its headers. Tocsin assumes that the node boots the highest version in "
 	  "/boot, and does not check whether Secure Boot will accept the module. The problem "
 	  "appears only when the package manager has finished, or after an hour." },
+	{ "module_not_loaded",
+	  "Usually the node has booted a new kernel. Install its headers, and run dkms "
+	  "autoinstall. If Secure Boot rejects the module, run mokutil --import "
+	  "/var/lib/dkms/mok.pub, reboot, and choose Enroll MOK at the console. On Ubuntu that "
+	  "file is /var/lib/shim-signed/mok/MOK.der." },
 	{ "certificate_expiring",
 	  "Intermediate certificates are not checked." },
 	{ "interface_down",
@@ -91,6 +113,10 @@ static const struct detail details[] = {
 	  "If the storage cannot share reservations, FORCED_PR_DISABLE yes accepts the risk and "
 	  "ends the warning." },
 	{ "package_halt_failed",
+	  "tocsin why and tocsin logs show the step that has failed. If you cannot repair it now, "
+	  "tocsin start starts the package again on the same node. To let another node start it, "
+	  "end its processes, units, mounts, volume groups and addresses by hand, and run "
+	  "tocsin stop --abandon. That checks nothing: a part that is left then runs twice. "
 	  "If you have stopped an agent's or module's application by hand, and its stop cannot "
 	  "succeed, also remove its record in /run/tocsin/packages/PACKAGE.active. If a part of "
 	  "the package would outlast a reboot, the loss of the node disables AUTO_RUN instead of "
@@ -144,7 +170,9 @@ static const struct detail details[] = {
 	  "A failover does not wait for that. Units are compared only in /etc/systemd/system, and "
 	  "compiled programs and agents only if sync_path names them. A file above 16 MiB is "
 	  "compared by its size. For a directory of more than 500 files, only cmcompare names the "
-	  "file." },
+	  "file. After you have changed the number of a user, give it its files again with chown "
+	  "-Rh --from=OLD USER /etc /run /var; for a group, write :OLD and :GROUP. That clears the "
+	  "setgid bit of programs, so reinstall those." },
 	{ }
 };
 

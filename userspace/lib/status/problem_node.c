@@ -71,7 +71,7 @@ static const char *kept_remedy(const struct problem_search *search, const char *
 				       *names ? ", " : "", name_of(package));
 	base_str_print(text, TEXT_MAX, "Repair that file system. The node stays for %s, which no "
 		       "other node would take over. After tocsin stop of each it leaves, if the "
-		       "quorum allows; see node-disk.rst.", names);
+		       "quorum allows; see tocsin help node_disk_failed.", names);
 	return *names ? text : NULL;
 }
 

@@ -50,8 +50,8 @@ static void add_content(const struct problem_search *search, const char *name,
 	base_str_print(why, sizeof(why), "both have generation %lld of the configuration, with "
 		       "different contents", (long long)base_json_int(conflict, "generation"));
 	problem_add(search, "node_kept_out", name, base_json_text(conflict, "with"), .why = why,
-		    .remedy = "Give {object} the configuration of {part}. Its own is kept in a "
-			      "file; see not-joining.rst.",
+		    .remedy = "Give {object} the configuration of {part}. Its own is kept as "
+			      CONF_BINARY_PATH ".old.",
 		    .command = "cmexec {part} 'cmexec {object} systemctl stop tocsin-cmcld && "
 			       "cmexec {object} mv " CONF_BINARY_PATH " " CONF_BINARY_PATH ".old "
 			       "&& cmrunnode {object}'");
@@ -67,7 +67,7 @@ static bool find_too_old(const struct problem_search *search, const char *name)
 		return false;
 	problem_add(search, "node_kept_out", name, base_json_text(search->status, "self"),
 		    .why = base_version_refusal("it", version, why),
-		    .remedy = "See upgrading.rst.");
+		    .remedy = "See tocsin help node_kept_out.");
 	return true;
 }
 
@@ -93,7 +93,7 @@ bool problem_find_kept_out(const struct problem_search *search, const char *name
 			       "the members run with %lld", own, theirs);
 	base_str_print(remedy, sizeof(remedy), "Restart the cluster, which interrupts all "
 		       "packages. It then uses the configuration of %s, and drops the changes of "
-		       "the other side; see lost-site.rst.",
+		       "the other side; see tocsin help node_kept_out.",
 		       own > theirs ? "{object}" : "the members");
 	restart_print(search, with, command);
 	problem_add(search, "node_kept_out", name, with, .why = why, .remedy = remedy,
@@ -126,17 +126,18 @@ static const char *refusal_remedy(const struct problem_search *search, const cha
 	}
 	if (restart_is_advised(search)) {
 		restart_print(search, node, command);
-		return "Restart the cluster, which interrupts all packages; see lost-site.rst.";
+		return "Restart the cluster, which interrupts all packages; see tocsin help "
+		       "node_kept_out.";
 	}
 	if (lun) {
 		base_str_print(command, COMMAND_MAX, "cmdisklock -f reset");
 		return "Make sure that no other node runs packages, then reset the LUN. The "
-		       "packages keep running; see lost-site.rst.";
+		       "packages keep running.";
 	}
 	base_str_print(command, COMMAND_MAX, "systemctl stop tocsin-qs && rm /var/lib/tocsin/qs/*."
 		       "%s.state; systemctl start tocsin-qs", base_json_text(cluster, "id"));
 	return "Make sure that no other node runs packages, then give this command on {part}. The "
-	       "packages keep running; see lost-site.rst.";
+	       "packages keep running.";
 }
 
 bool problem_find_refusal(const struct problem_search *search)

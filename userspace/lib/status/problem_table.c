@@ -39,7 +39,8 @@ const struct problem_row problem_table[] = {
 	{ "cluster_isolated", PROBLEM_CRITICAL, "cluster", TAKEOVER_STALLED, 0,
 	  "{node} has no quorum, and is isolated",
 	  "Repair the heartbeat networks. Other nodes may have taken the packages over; see "
-	  "no-answer.rst. If they are powered off, see --powered-off in lost-site.rst.", "",
+	  "tocsin help cluster_isolated. If they are powered off, see --powered-off in "
+	  "lost-site.rst.", "",
 	  "The node that answers waits for a quorum, or ends its packages after its exclusion. It "
 	  "serves no client meanwhile." },
 	{ "quorum_returned", PROBLEM_NOTICE, "cluster", TAKEOVER_UNAFFECTED, 0,
@@ -88,7 +89,7 @@ const struct problem_row problem_table[] = {
 	  "Reads and writes of the lock LUN take longer than MEMBER_TIMEOUT allows." },
 	{ "tie_breaker_refuses", PROBLEM_CRITICAL, "cluster", TAKEOVER_TIE, PROBLEM_REDUNDANCY,
 	  "Quorum server {part} would refuse its vote to {node}",
-	  "Give it a new state, or restart the cluster; see lost-site.rst.", "",
+	  "Give it a new state, or restart the cluster.", "",
 	  "The quorum server or lock LUN answers, but it knows of a later membership, or is not "
 	  "the one that the members rely on. The cluster would not survive the loss of half of its "
 	  "members." },
@@ -170,7 +171,7 @@ const struct problem_row problem_table[] = {
 	  "the cause and the remedy." },
 	{ "node_kept_out", PROBLEM_CRITICAL, "node", TAKEOVER_WEAKENED, 0,
 	  "{object} may not join {part}",
-	  "Restart the cluster, or replace the node's configuration; see not-joining.rst.", "",
+	  "Restart the cluster, or replace the node's configuration.", "",
 	  "The node has a configuration that the members cannot take over while they run, it "
 	  "has gone on without them by cmruncl --powered-off, or its release is too old." },
 	{ "node_duplicate", PROBLEM_CRITICAL, "node", TAKEOVER_DOUBTFUL,
@@ -218,7 +219,7 @@ const struct problem_row problem_table[] = {
 	  PROBLEM_REDUNDANCY | PROBLEM_LASTING,
 	  "{object} cannot vote, because it cannot write to /var/lib/tocsin",
 	  "Repair that file system. The node leaves by itself as soon as the quorum and all "
-	  "packages can do without it; see node-disk.rst.", "",
+	  "packages can do without it; see tocsin help node_disk_failed.", "",
 	  "A trial write has failed, or has taken 10 s. The problem stays when the node has left, "
 	  "until it is back." },
 	{ "directory_unwritable", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
@@ -242,8 +243,8 @@ const struct problem_row problem_table[] = {
 	  "The node works normally until it reboots or is reset." },
 	{ "module_not_loaded", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, PROBLEM_LASTING,
 	  "{object} cannot join, because tocsin.ko is not available",
-	  "Build or sign the module on {object}; see not-joining.rst. The node then joins by "
-	  "itself.", "",
+	  "Build or sign the module on {object}; see tocsin help module_not_loaded. The node then "
+	  "joins by itself.", "",
 	  "The kernel module did not load when cmcld was to start. Only nodes outside the cluster "
 	  "list this problem; the members list the node as halted or down." },
 	{ "certificate_expiring", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, PROBLEM_LASTING,
@@ -392,8 +393,8 @@ const struct problem_row problem_table[] = {
 	  "nodes is broken." },
 	{ "agent_call_unsupported", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "An agent of {object} on {part} made a call that Tocsin does not support",
-	  "Change the agent or its parameters; see agent-tools.rst. Then remove the record on "
-	  "{part}.", "rm /run/tocsin/agents/unsupported/{object}:*",
+	  "Change the agent or its parameters. Then remove the record on {part}.",
+	  "rm /run/tocsin/agents/unsupported/{object}:*",
 	  "The agent called one of Pacemaker's tools and did not get Pacemaker's answer, so it may "
 	  "decide wrongly. The problem also ends with a restart of the service on that node, or a "
 	  "day after the last such call." },

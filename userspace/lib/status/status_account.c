@@ -38,10 +38,11 @@ static json_t *remedy_of(const struct status_accounts *own, const char *account,
 
 	if (holder)
 		base_str_print(first, sizeof(first), "first give %s another number. Then ", holder);
-	return utf8_sprintf("On %s %srun %.*s%s -%c %lld %s%s; see recipes.rst.",
+	return utf8_sprintf("On %s %srun %.*s%s -%c %lld %s%s.",
 			    own->node, first, kind, account, missing ? "add" : "mod", *account,
 			    right, base_shell_word(account + kind + 1, word, sizeof(word)),
-			    missing ? "" : ", and renumber its local files");
+			    missing ? "" :
+			    ", and renumber its local files; see tocsin help standby_differs");
 }
 
 static json_t *difference_of(const struct status_accounts *own,

@@ -513,7 +513,7 @@ static const struct status_object heartbeat = { "heartbeat", FIELDS(
 ) };
 
 const struct status_object status_problem = { "problem", FIELDS(
-	FIELD("id", STRING, "Which problem it is; see problems.rst."),
+	FIELD("id", STRING, "Which problem it is; `tocsin help` explains it."),
 	FIELD("severity", STRING, "`critical`, `warning` or `notice`."),
 	FIELD("kind", STRING, "The kind of its object: `cluster`, `node` or `package`."),
 	FIELD("object", STRING, "The name of that object."),

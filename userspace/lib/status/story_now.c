@@ -322,8 +322,8 @@ void story_now(struct story_case *c, const struct story_question *question)
 			   "cannot break the tie.");
 	if (is_isolated(c) && !purging)
 		story_todo(c, "ip -br link", "Repair the heartbeat networks before "
-			   "ISOLATION_TIMEOUT ends; see no-answer.rst. If the other nodes are "
-			   "powered off, see --powered-off in lost-site.rst.");
+			   "ISOLATION_TIMEOUT ends; see tocsin help cluster_isolated. If the "
+			   "other nodes are powered off, see --powered-off in lost-site.rst.");
 	if (c->status && !is_known(c) && json_object_get(c->found, "died"))
 		story_say(c, "answer", STORY_RECORD_ENDS(c->found));
 	if (*base_json_text(c->story, "lost"))

@@ -218,8 +218,8 @@ static const char *fault_of(struct import *im, const struct device *device)
 			return "the name of a parameter has a =";
 		if (!strcmp(at->value, IMPORT_SECRET))
 			return arena_print(im->arena, "cibsecret keeps its parameter %s outside "
-					   "the CIB; add the device by hand, see two-nodes.rst",
-					   at->name);
+					   "the CIB; add the device by hand, see tocsin help "
+					   "FENCE_PARAM", at->name);
 	}
 	if (value_true(parameter(device, "network_fencing")) ||
 	    value_true(parameter(device, "network-fencing")))

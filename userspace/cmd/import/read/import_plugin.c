@@ -80,8 +80,8 @@ bool import_plugin_is_powerless(struct import *im, struct device *device)
 		import_note(im, entry, "remove its keys from the disks");
 	if (value_is(agent, "fence_sbd")) {
 		im->sbd_disk = sbd_disk(im, device);
-		import_note(im, entry, "for that give cmquerycl -L %s; see "
-			    "from-pacemaker.rst", im->sbd_disk);
+		import_note(im, entry, "for that give cmquerycl -L %s; see tocsin help "
+			    "CLUSTER_LOCK_LUN", im->sbd_disk);
 	}
 	return true;
 }
@@ -125,7 +125,8 @@ const char *import_plugin_translate(struct import *im, struct device *device)
 	if (value_is(type, IPMI))
 		return ipmi_translate(im, device);
 	return arena_print(im->arena, "Tocsin runs no plugins of cluster-glue; add %s by hand, see "
-			   "two-nodes.rst", agent ?: "an agent of the package fence-agents");
+			   "tocsin help FENCE_AGENT",
+			   agent ?: "an agent of the package fence-agents");
 }
 
 const char *import_plugin_host(const struct device *device)

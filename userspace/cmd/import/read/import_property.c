@@ -30,7 +30,7 @@ static const struct {
 	  "in a tie, the node with fewer packages waits by itself" },
 	{ "stonith-max-attempts concurrent-fencing fence-reaction startup-fencing "
 	  "fencing-max-attempts fencing-reaction", NULL, NOT_NEEDED,
-	  "Tocsin has its own rules for fence devices; see two-nodes.rst" },
+	  "Tocsin has its own rules for fence devices; see tocsin help FENCE_POLICY" },
 	{ "dc-version cluster-infrastructure last-lrm-refresh expected-quorum-votes", NULL,
 	  NOT_NEEDED, "Pacemaker's record of its own state" },
 	{ "batch-limit migration-limit cluster-delay dc-deadtime cluster-ipc-limit load-threshold "

@@ -36,7 +36,7 @@ static bool quorum_server_write(struct import *im, struct import_file *file)
 	} else if (qnetd) {
 		import_line(im, file, host, "QS_HOST", "%s", qnetd);
 		import_say(im, entry, CARRIED, "QS_HOST %s; that host needs the package tocsin-qs, "
-			   "see two-nodes.rst", qnetd);
+			   "see tocsin help QS_HOST", qnetd);
 		known = true;
 	}
 	return known;
@@ -80,7 +80,7 @@ static bool timeout_write(struct import *im, struct import_file *file)
 	entry = import_entry(im, NULL, "corosync.conf, totem.token");
 	if (token->refused ||
 	    base_str_u64(element_text(token, "value"), 1, UINT32_MAX, &token_ms)) {
-		import_say(im, entry, NOT_POSSIBLE, "%s; see tuning.rst",
+		import_say(im, entry, NOT_POSSIBLE, "%s; see tocsin help MEMBER_TIMEOUT",
 			   token->refused ?: "it is no number");
 		return false;
 	}
@@ -92,7 +92,8 @@ static bool timeout_write(struct import *im, struct import_file *file)
 	import_line(im, file, token, "MEMBER_TIMEOUT", "%llums", 2ULL * token_ms);
 	import_say(im, entry, CARRIED,
 		   "MEMBER_TIMEOUT %llums, so that a node may be silent as long "
-		   "as before; tuning.rst says how to get a faster takeover", 2ULL * token_ms);
+		   "as before; for a faster takeover, see tocsin help MEMBER_TIMEOUT",
+		   2ULL * token_ms);
 	return true;
 }
 

@@ -276,8 +276,7 @@ static void obstacle_print(struct clconfd_party *party, const struct membership 
 	else
 		base_str_print(text, CLCONFD_TEXT_MAX, "a halted cluster needs all nodes for a "
 			       "change, because an absent node could start with the old "
-			       "configuration; start the cluster on the other nodes first "
-			       "(see reconfiguration.rst)");
+			       "configuration; start the cluster on the other nodes first");
 }
 
 void clconfd_party_gather(struct clconfd_party *party)

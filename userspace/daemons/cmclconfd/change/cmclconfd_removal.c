@@ -72,7 +72,7 @@ static void refuse(const struct clconfd_handover *handover)
 	ipc_job_fail(handover->job, EPERM, "nothing was changed: the nodes that answer are not a "
 		     "majority of the last members%s, so a second cluster could run on %s. Repair "
 		     "what does not answer. Only if you have made sure that it is powered off and "
-		     "stays off, add --powered-off %s (see lost-site.rst)",
+		     "stays off, add --powered-off %s",
 		     rule->census.arbiter_answered ? "" :
 		     handover->conf->cluster.qs.host ? " without the quorum server" :
 		     conf_has_lock_lun(handover->conf) ? " without the lock LUN" : "",

@@ -25,7 +25,7 @@ int clconfd_settle(const struct clconfd *daemon)
 		if (base_clock_ns() - start_ns > PATIENCE_NS) {
 			base_log(BASE_LOG_ERROR, "%s: a change of the configuration is not "
 				 "finished, and the node that led it does not answer; start "
-				 "that node, or see --powered-off in cmruncl(8)", staged);
+				 "that node, or see --powered-off in tocsin help cmruncl", staged);
 			return 1;
 		}
 		nanosleep(&look, NULL);

@@ -127,7 +127,7 @@ static void check_complete(struct check *check, const char *group)
 		if (lvm_old_activates(&lvm, group))
 			say(check, "warning", "vg %s: with this old lvm2, lvextend and dmeventd "
 			    "cannot change the group while the package runs; set "
-			    "auto_activation_volume_list as in storage.rst", group);
+			    "auto_activation_volume_list (see tocsin help vg)", group);
 		if (lvm_vg_absent(vg, absent, sizeof(absent)) && find_unlisted(group, absent))
 			say(check, "warning", "vg %s: %s: this node cannot take the package unless "
 			    "its volumes are mirrored; map the LUN to this node and scan for it",

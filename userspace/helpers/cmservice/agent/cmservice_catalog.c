@@ -80,9 +80,9 @@ static void agent_print(const char *agent, const char *xml)
 	printf("%s%s%s\n\n", agent, *about.summary ? " - " : "", about.summary);
 	paragraph_print(0, about.text);
 	if (conf_agent_has(agent, CONF_AGENT_NEEDS_PACEMAKER))
-		puts("\nThis agent works only with Pacemaker; see agent-tools.rst.");
+		puts("\nThis agent works only with Pacemaker.");
 	else if (conf_agent_has(agent, CONF_AGENT_NEEDS_ROLES))
-		puts("\nThis agent works only with tocsin make --replicas; see replicas.rst.");
+		puts("\nThis agent works only with tocsin make --replicas.");
 	puts(ocf_parameter_next(&at, &first) ?
 	     "\nParameters, for tocsin make --param NAME=VALUE or a line ocf_param NAME=VALUE:" :
 	     "\nThe agent has no parameters.");

@@ -116,8 +116,7 @@ void service_agent_validate(struct service *service)
 	char *xml = NULL;
 
 	if (conf_agent_has(service->agent, CONF_AGENT_NEEDS_PACEMAKER))
-		service_finding(true, "%s works only with Pacemaker; see agent-tools.rst",
-				service->agent);
+		service_finding(true, "%s works only with Pacemaker", service->agent);
 	else if (conf_agent_has(service->agent, CONF_AGENT_NEEDS_ROLES) && !service->promotable)
 		service_finding(true, "%s works only with ocf_promotable yes; see tocsin help "
 				"ocf_promotable", service->agent);

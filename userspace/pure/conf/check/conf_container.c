@@ -117,8 +117,7 @@ static bool command_check(const struct conf *conf, const struct conf_package *pa
 		CONF_SAY(error->allowed, "a halt kills only the ", command.engine, " client, so "
 			 "the container can run on two nodes", command.policy ?
 			 ", and its restart policy starts it at boot" : "");
-		CONF_SAY(error->remedy, "write the package with tocsin make --container IMAGE; see "
-			 "containers.rst");
+		CONF_SAY(error->remedy, "write the package with tocsin make --container IMAGE");
 		return true;
 	}
 	return false;

@@ -6,6 +6,9 @@
 #include "conf_meaning.h"
 
 const char *const conf_details[CONF_TAGS] = {
+	[CONF_TAG_QS_HOST] =
+		"That host needs the package tocsin-qs, and must authorize the cluster; see "
+		"access_denied in tocsin help quorum_server_down. tocsin deploy -q does that.",
 	[CONF_TAG_LOCK_LUN] =
 		"It is a whole disk of at least 196 KiB, its multipath device or its only "
 		"partition. Deleting the cluster empties it.",
@@ -85,6 +88,11 @@ const char *const conf_details[CONF_TAGS] = {
 		"halted.",
 	[CONF_TAG_RAID_DEVICE] =
 		"It needs metadata 1.x.",
+	[CONF_TAG_VG] =
+		"With lvm2 before 2.03.14, lvextend fails on the group and its thin pools do not "
+		"grow, unless auto_activation_volume_list in lvm.conf is set. List there only the "
+		"groups that the node needs at boot, and no tag. Then rebuild the initramfs, and "
+		"restart the package.",
 	[CONF_TAG_PV] =
 		"The package does not start on a node that cannot reserve it.",
 	[CONF_TAG_FS_NAME] =

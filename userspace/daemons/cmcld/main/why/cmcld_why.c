@@ -448,7 +448,8 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 		say(s, "%s: the package could not be halted and may have left parts behind: %s%s",
 		    name, why, *why ? ": " : "");
 		say_log(s, node);
-		say(s, ", then tocsin stop %s to try again; see halt-aborted.rst", name);
+		say(s, ", then tocsin stop %s to try again; see tocsin help package_halt_failed",
+		    name);
 	} else {
 		return false;
 	}

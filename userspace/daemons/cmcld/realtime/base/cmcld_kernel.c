@@ -405,7 +405,7 @@ static void log_warnings(u32 warnings)
 {
 	if (warnings & TOCSIN_WARNING_NO_KDUMP)
 		cmcld_log(LOG_WARNING, "No crash kernel is loaded: if this node is reset there "
-			  "will be no dump. See installation.rst, The crash kernel.");
+			  "will be no dump. Set up kdump, and reboot.");
 	if (warnings & TOCSIN_WARNING_NO_HARDLOCKUP_PANIC)
 		cmcld_log(LOG_WARNING, "A CPU stuck with interrupts off will not be detected. Set "
 			  "kernel.hardlockup_panic=1 and kernel.nmi_watchdog=1 (few virtual "
