@@ -63,12 +63,12 @@ def settings(got):
 
 def drills(got):
     """Where the report says to run a drill, and for which node."""
-    return re.findall(r"^  (\w+)# cmdrill --fence (\w+)$", got.said, re.M)
+    return re.findall(r"^  (\w+)# tocsin drill --fence (\w+)$", got.said, re.M)
 
 
 def vouched(got):
     """Where the report says to vouch for a silent node, and for which."""
-    return re.findall(r"^  (\w+)# cmruncl -f --powered-off (\w+)$", got.said, re.M)
+    return re.findall(r"^  (\w+)# tocsin start --cluster -f --powered-off (\w+)$", got.said, re.M)
 
 
 def two_nodes():
@@ -78,7 +78,7 @@ def two_nodes():
     assert devices(got) == {f"n{n}": [f"fence_ipmilan ip=10.0.9.{n} password={PASSWORD}"]
                             for n in (1, 2)}
     assert "QS_HOST" not in str(got.files) and not settings(got) and not vouched(got)
-    got.says("quorum of two nodes", CARRIED, "cmdrill --fence")
+    got.says("quorum of two nodes", CARRIED, "tocsin drill --fence")
     got.says("the nodes' networks", NOT_POSSIBLE, "-n n1 -n n2 -C")
     for subject in ("resource bmc1, parameter delay", "resource bmc2, parameter pcmk_delay_max",
                     "property priority-fencing-delay"):

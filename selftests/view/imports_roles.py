@@ -75,7 +75,7 @@ def script():
         (top / "given").touch()
         assert "n2 has a newer CIB" in given(epoch="100")
         assert "--unchecked" in given(silent="1")
-        assert "cmhaltpkg pgsqld-clone" in given(status="up")
+        assert "tocsin stop pgsqld-clone" in given(status="up")
         assert not (top / "given").read_text()
         assert "auto_run" in (top / "imported/pgsqld-clone.pkg").read_text()
         first = given("--unchecked", silent="1")

@@ -75,14 +75,14 @@ tests:
           - exp_labels: {severity: critical, job: demo}
             exp_annotations:
               summary: "One node of cluster demo is left: nothing takes over from it"
-              description: "cmviewcl names the others; cmrunnode NODE brings one back."
+              description: "tocsin status names the others; tocsin start NODE brings one back."
       - eval_time: 15m
         alertname: TocsinNodeFailed
         exp_alerts:
           - exp_labels: {severity: warning, job: demo, node: n2}
             exp_annotations:
               summary: "Node n2 has failed, and is not back"
-              description: "cmcrash says why it went down; cmrunnode n2 brings it back."
+              description: "cmcrash says why it went down; tocsin start n2 brings it back."
       - eval_time: 15m
         alertname: TocsinPathDown
         exp_alerts: []
@@ -137,7 +137,7 @@ tests:
           - exp_labels: {severity: critical, job: demo}
             exp_annotations:
               summary: "No node of cluster demo is a member"
-              description: "No package runs. On any node: cmviewcl, then cmruncl."
+              description: "No package runs. On any node: tocsin status, then tocsin start --cluster."
       - eval_time: 45m
         alertname: TocsinNotWatched
         exp_alerts:
@@ -206,7 +206,7 @@ tests:
           - exp_labels: {severity: info, job: demo, package: web, node: n2}
             exp_annotations:
               summary: "Package web has moved to n2"
-              description: "cmwhy web says why."
+              description: "tocsin why web says why."
       - eval_time: 25m
         alertname: TocsinPackageMoved
         exp_alerts: []

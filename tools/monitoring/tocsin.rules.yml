@@ -130,7 +130,7 @@ groups:
         for: 5m
         annotations:
           summary: "No node of cluster {{ $labels.job }} is a member"
-          description: "No package runs. On any node: cmviewcl, then cmruncl."
+          description: "No package runs. On any node: tocsin status, then tocsin start --cluster."
 
       # A start or a move is only a notice, until it has lasted as long as this alert waits.
       - alert: TocsinPackageDown
@@ -167,7 +167,7 @@ groups:
           severity: info
         annotations:
           summary: "Package {{ $labels.package }} has moved to {{ $labels.node }}"
-          description: "cmwhy {{ $labels.package }} says why."
+          description: "tocsin why {{ $labels.package }} says why."
 
       - alert: TocsinServiceKeepsFailing
         expr: |
@@ -183,14 +183,14 @@ groups:
         for: 10m
         annotations:
           summary: "Node {{ $labels.node }} has failed, and is not back"
-          description: "cmcrash says why it went down; cmrunnode {{ $labels.node }} brings it back."
+          description: "cmcrash says why it went down; tocsin start {{ $labels.node }} brings it back."
 
       - alert: TocsinNoSecondNode
         expr: max by (job, severity) (tocsin_problem{problem=~"last_node|others_halted"})
         for: 10m
         annotations:
           summary: "One node of cluster {{ $labels.job }} is left: nothing takes over from it"
-          description: "cmviewcl names the others; cmrunnode NODE brings one back."
+          description: "tocsin status names the others; tocsin start NODE brings one back."
 
       - alert: TocsinQuorumServerUnreachable
         expr: max by (job, severity) (tocsin_problem{problem="quorum_server_down"})

@@ -110,7 +110,8 @@ int cmd_pending_show(struct cmd_conf *run, const struct cmd_changes *changes, js
 	const char *member;
 
 	if (run->running && changes->auto_run)
-		puts("auto_run applies when the cluster next forms; cmmodpkg switches it now");
+		puts("auto_run applies when the cluster next forms; to switch it now, run tocsin "
+		     "start --enable or cmmodpkg -d with the package's name");
 	if (run->taking_back)
 		return CMD_OK;
 	if (run->now)

@@ -220,7 +220,8 @@ int eval_print(FILE *out, const json_t *tree, bool verbose)
 	int code;
 
 	if (!json_object_size(json_object_get(tree, "node:")))
-		return cmd_error("the file names no node; save the output of cmviewcl -v -f line");
+		return cmd_error("the file names no node; save the output of tocsin status -v -f "
+				 "line");
 	if (check_packages(tree))
 		return CMD_FAILED;
 	eval.conf = eval_conf(tree);

@@ -136,7 +136,7 @@ static int line_add(json_t *at, char *value, unsigned int number)
 			at = child(at, base_str_trim(name));
 	}
 	return cmd_error("line %u is not of the form kind:name|attribute=value; save the output "
-			 "of cmviewcl -v -f line", number);
+			 "of tocsin status -v -f line", number);
 }
 
 json_t *eval_lines_read(char *text, size_t length)

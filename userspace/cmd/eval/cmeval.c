@@ -12,7 +12,7 @@ static const struct cmd_help help = {
 	.usage = "[-v] [-n NODE]... [-o FILE] STATE_FILE",
 	.text =
 	"Says what the cluster would do in a saved state: the output of\n"
-	"cmviewcl -v -f line, which you may edit. It uses the code that decides in the\n"
+	"tocsin status -v -f line, which you may edit. It uses the code that decides in the\n"
 	"cluster, needs no cluster itself, and assumes that all starts and halts succeed.\n"
 	"It takes all scores of replicas for equal, so the cluster may choose another primary.\n\n"
 	"You may edit a node's status, standby, subnets, capacities and resources, and a\n"
@@ -21,7 +21,7 @@ static const struct cmd_help help = {
 	"  -o FILE  write the answer there\n"
 	"  -v       list the packages that stay as they are, too\n",
 	.examples =
-	"  cmviewcl -v -f line >state\n"
+	"  tocsin status -v -f line >state\n"
 	"  cmeval -n n2 state            what if n2 failed?\n",
 };
 
@@ -60,7 +60,7 @@ int cmeval_main(int argc, char **argv)
 			verbose = true;
 	}
 	if (argc - optind != 1)
-		return cmd_usage_error("name one file with the output of cmviewcl -v -f line");
+		return cmd_usage_error("name one file with the output of tocsin status -v -f line");
 	tree = state_load(argv[optind]);
 	if (!tree)
 		return CMD_FAILED;

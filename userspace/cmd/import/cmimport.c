@@ -238,8 +238,8 @@ static int import(struct command *run)
 		return CMD_FAILED;
 	fputs(run->result.report, stdout);
 	if (!run->report_only)
-		printf("The files are in %s. There, run: cmcheckconf -C " IMPORT_CLUSTER_FILE " -p "
-		       LIST "\n", run->directory);
+		printf("The files are in %s. There, run: tocsin check " IMPORT_CLUSTER_FILE
+		       " $(cat " LIST ")\n", run->directory);
 	if (fflush(stdout) || ferror(stdout))
 		return cmd_error("writing the report failed: it is incomplete");
 	return run->result.complete ? CMD_OK : CMD_DIFFERENT;

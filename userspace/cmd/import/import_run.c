@@ -59,7 +59,7 @@ static void blame(struct import *im, const struct conf_error *error, bool confli
 		im->no_links = true;
 		im->again = true;
 	} else {
-		import_fail(im, NULL, "%s would not pass cmcheckconf: %s%s%s", file->name, reason,
+		import_fail(im, NULL, "%s would not pass tocsin check: %s%s%s", file->name, reason,
 			    *error->remedy ? "; " : "", error->remedy);
 	}
 }
@@ -136,7 +136,7 @@ bool import_run(const struct import_input *input, struct conf *conf, struct impo
 		struct import im = { input, result, &result->arena, conf, .no_links = no_links };
 
 		if (pass > PASSES_MAX)
-			import_fail(&im, NULL, "too much of this CIB is refused by cmcheckconf");
+			import_fail(&im, NULL, "too much of this CIB is refused by tocsin check");
 		for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++)
 			if (!result->fault && !im.again)
 				steps[i](&im);

@@ -144,7 +144,7 @@ static int choose(struct conf_template *template, const char *name)
 	module = module_find(name);
 	if (!module)
 		return cmd_error("module '%.80s' is not built in, and neither in %s nor in "
-				 CONF_MODULE_DIR_SHIPPED "; see cmmakepkg -l", name,
+				 CONF_MODULE_DIR_SHIPPED "; see tocsin make -l", name,
 				 cmd_path(CMD_ETC, "modules"));
 	if (module->fault[0])
 		return cmd_error("module %s cannot be used: %s", name, module->fault);

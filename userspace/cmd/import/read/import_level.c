@@ -296,7 +296,7 @@ static void device_judge(struct import *im, const struct device *device, u64 giv
 	import_say(im, entry, CARRIED, "FENCE_AGENT %s of %s", device->agent, names);
 	if (device->argument && device->asked)
 		import_note(im, entry, "Pacemaker asks the device which nodes it has, so remove it "
-			    "from a node for which cmcheckconf warns");
+			    "from a node for which tocsin check warns");
 	if (__builtin_popcountll(device->runs | device->used) < (int)im->node_count)
 		import_note(im, entry, "all other nodes use it now, so each must reach it");
 }

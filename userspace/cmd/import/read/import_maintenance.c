@@ -30,7 +30,7 @@ void import_node_state_judge(struct import *im, const struct setting *state, str
 		import_say(im, entry, NOT_NEEDED, "it is off");
 	else if (value_is(state->name, "standby"))
 		import_say(im, entry, CARRIED, IMPORT_SCRIPT " puts the node in standby before any "
-			   "package starts; cmrunnode ends that");
+			   "package starts; tocsin start with its name ends that");
 	else
 		import_hold(im, NULL, entry, "Pacemaker leaves alone whatever runs on this node, "
 			    "and Tocsin has a maintenance mode only for packages");

@@ -84,7 +84,7 @@ static void role_judge(struct import *im, struct resource *role)
 	const struct package *replicas = clone->package;
 
 	import_say(im, role->entry, CARRIED, "package %s, the primary of %s; it stays on its node "
-		   "when another one gets a higher score, and cmmovepkg moves it",
+		   "when another one gets a higher score, and tocsin move moves it",
 		   role->package->name, replicas->name);
 	if (value_is(element_get(agent->agent, "provider"), "linbit") &&
 	    value_is(element_get(agent->agent, "type"), "drbd"))

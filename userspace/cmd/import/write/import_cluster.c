@@ -55,7 +55,7 @@ static const char *tie_breaker_write(struct import *im, struct import_file *file
 	entry = import_entry(im, NULL, "quorum of two nodes");
 	if (import_fenced_count(im) == 2) {
 		import_say(im, entry, CARRIED, "their fence devices break the tie, once each has "
-			   "passed cmdrill --fence");
+			   "passed tocsin drill --fence");
 	} else if (im->sbd_disk) {
 		import_say(im, entry, LEFT_OUT, "a takeover from a silent node needs a person, "
 			   "unless the disk of sbd becomes their lock LUN, in a file from "

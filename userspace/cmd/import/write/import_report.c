@@ -36,7 +36,8 @@ static const char differences[] =
 	"- A package starts, halts and moves as a whole. A service that fails is restarted alone.\n"
 	"- A monitor that times out is tolerated twice in a row.\n"
 	"- A failed stop resets no node while a command waits, or if the cluster needs the node.\n"
-	"- Neither knows of the other: stop and disable Pacemaker on all nodes before cmruncl.";
+	"- Neither knows of the other: stop and disable Pacemaker on all nodes before\n"
+	"  tocsin start --cluster.";
 
 struct entry *import_entry(struct import *im, const struct element *element, const char *format,
 			   ...)
@@ -129,11 +130,11 @@ static void unmanaged_print(struct import *im, struct import_file *report,
 	const char *name = package->name;
 
 	print(im, report, "Package %s has auto_run no, because it is unmanaged. Pacemaker leaves "
-	      "it running when it stops, so stop it by hand before cmruncl. "
-	      "cmmodpkg -e %s starts it.", name, name);
+	      "it running when it stops, so stop it by hand before tocsin start --cluster. "
+	      "tocsin start %s starts it.", name, name);
 	if (package->type == CONF_FAILOVER)
-		print(im, report, "  After cmapplyconf, sh " IMPORT_SCRIPT " begins its "
-		      "maintenance mode, and cmmodpkg -m off %s must end that first.", name);
+		print(im, report, "  After tocsin apply, sh " IMPORT_SCRIPT " begins its "
+		      "maintenance mode, and tocsin maintain --end %s must end that first.", name);
 }
 
 static void packages_print(struct import *im, struct import_file *report)
@@ -147,19 +148,19 @@ static void packages_print(struct import *im, struct import_file *report)
 			      held->subject);
 		if (package->commands.text)
 			print(im, report, "Package %s must not start without the attributes of its "
-			      "agent. After cmapplyconf, run: sh " IMPORT_SCRIPT "%s",
+			      "agent. After tocsin apply, run: sh " IMPORT_SCRIPT "%s",
 			      package->name, import_package_waits(im, package) ?
 			      " (it also removes the line auto_run no)" : "");
 		if (package->guest)
 			print(im, report, "Package %s needs its guest's definition in libvirt. "
-			      "After cmapplyconf, which may warn of that, run: sh " IMPORT_SCRIPT,
+			      "After tocsin apply, which may warn of that, run: sh " IMPORT_SCRIPT,
 			      package->name);
 		if (import_package_is_unmanaged(im, package))
 			unmanaged_print(im, report, package);
 	}
 	if (import_has_standby(im))
 		print(im, report, "A node is in standby, so the packages wait with auto_run no. "
-		      "After cmapplyconf, run: sh " IMPORT_SCRIPT);
+		      "After tocsin apply, run: sh " IMPORT_SCRIPT);
 }
 
 /* Says what needs a person if two nodes have no arbiter, and one of them has no fence device. */
@@ -176,8 +177,8 @@ static void person_print(struct import *im, struct import_file *report)
 	      "powered off, and say so:");
 	for (u16 i = 0; i < 2; i++)
 		if (!node[i].fence_count)
-			print(im, report, "  %s# cmruncl -f --powered-off %s", node[!i].name,
-			      node[i].name);
+			print(im, report, "  %s# tocsin start --cluster -f --powered-off %s",
+			      node[!i].name, node[i].name);
 	print(im, report, "For a takeover without you, add a quorum server with -q HOST, a lock "
 	      "LUN, or a fence device for each node.");
 }
@@ -189,11 +190,11 @@ static void drills_print(struct import *im, struct import_file *report)
 	if (!conf_has_fence_device(im->conf) || cluster->node_count < 2)
 		return;
 	print(im, report, "A fence device is used only after its drill, which reboots its node. So "
-	      "run these after cmruncl, before you apply the packages. Add --outlet for a node "
-	      "with a power strip.");
+	      "run these after tocsin start --cluster, before you apply the packages. Add "
+	      "--outlet for a node with a power strip.");
 	for (u16 i = 0; i < cluster->node_count; i++)
 		if (cluster->node[i].fence_count)
-			print(im, report, "  %s# cmdrill --fence %s", cluster->node[!i].name,
+			print(im, report, "  %s# tocsin drill --fence %s", cluster->node[!i].name,
 			      cluster->node[i].name);
 }
 

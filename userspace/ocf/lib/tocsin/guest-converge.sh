@@ -25,7 +25,7 @@ progress_write() {
 		}' >"$state.progress" && mv "$state.progress" "$TOCSIN_MIGRATION_PROGRESS"
 }
 
-# Reads the output of virsh domjobinfo --rawstats, and prints options for cmapplyconf. A copy in
+# Reads the output of virsh domjobinfo --rawstats, and prints options for tocsin edit. A copy in
 # its first two passes needs more time. After those, the guest writes faster than QEMU copies, and
 # "downtime" is QEMU's estimate of the pause that the rest needs.
 remedy_print() {
@@ -48,6 +48,6 @@ remedy_print() {
 }
 
 timeout_explain() {
-	echo "the copy did not converge within migration_timeout; run cmapplyconf" \
+	echo "the copy did not converge within migration_timeout; run tocsin edit --no-restart" \
 		"$(ask domjobinfo --rawstats 2>/dev/null | remedy_print) $SG_PACKAGE"
 }
