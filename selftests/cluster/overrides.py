@@ -3,6 +3,7 @@
 import re
 
 import book
+from commands import meaning
 
 # How the operator ends a thing of the ledger.  Not by name: the next run may have begun.
 KILL = "kill -KILL {0.pid}"
@@ -25,7 +26,7 @@ class Overrides:
     def may_follow(self, text):
         """Advice that holds only for nodes that are off is followed only then."""
         # Such a node must reach the others when it returns; only a scene of night.py ensures that.
-        if text.startswith("cmruncl") and "--powered-off" in text:
+        if meaning(text).startswith("cmruncl") and "--powered-off" in text:
             return False
         named = set(book.options(text.split(), "--powered-off"))
         if "--abandon" in text:

@@ -90,8 +90,8 @@ class Halts:
             units.run(n1, "cmhaltnode", "n3", "n2")
             units.off(n1)
             out = units.run(n2, "cmruncl", "-f", "-n", "n2", "-n", "n3", code=1)
-            assert "a majority of n1" in out and out.count("cmruncl -") == 1, out
-            assert "cmruncl -n n2 -n n3 --powered-off n1" in out, out
+            assert "a majority of n1" in out and out.count("--cluster -") == 1, out
+            assert "tocsin start --cluster -n n2 -n n3 --powered-off n1" in out, out
             units.nodes = [n2, n3]
             units.run(n2, "cmhaltnode", "n2", "n3")
             self.bad(n2, ["not a majority", "--powered-off n1"], *units.applying())

@@ -163,7 +163,7 @@ void problem_find_power_tie(const struct problem_search *search)
 			continue;
 		problem_add(search, "no_tie_breaker",
 			    .why = "the other one keeps its own packages, and takes over after "
-				   "cmruncl --powered-off");
+				   "tocsin start --cluster --powered-off");
 		return;
 	}
 }

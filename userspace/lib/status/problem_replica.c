@@ -51,7 +51,7 @@ void problem_find_waiting_commits(const struct problem_search *search, const jso
 		base_str_print(why, sizeof(why), "commits that need the replica on %s wait until "
 			       "that node is back, or is known to be off", name);
 		problem_add(search, "replica_critical", base_json_text(package, "name"), primary,
-			    name, why, .command = "cmruncl -f --powered-off {node}",
+			    name, why, .command = "tocsin start --cluster -f --powered-off {node}",
 			    .remedy = "If {node} has failed, make sure that it is powered off, and "
 				      "then say so.");
 	}

@@ -117,7 +117,7 @@ const struct problem_row problem_table[] = {
 	  "{object} is silent and not known to be off, so nothing is taken over from it",
 	  "Repair its network and any fence device. If it was halted, start it with tocsin start "
 	  "{object}. If it has failed, make sure that it is powered off, and then say so.",
-	  "cmruncl -f --powered-off {object}",
+	  "tocsin start --cluster -f --powered-off {object}",
 	  "The node is silent, and it has no fence device, or none has switched it off. The "
 	  "members' own packages run on, and the devices are tried again and again." },
 	{ "fence_device_down", PROBLEM_WARNING, "node", TAKEOVER_WEAKENED, PROBLEM_REDUNDANCY,

@@ -145,7 +145,8 @@ static json_t *refusal(const struct clconfd_handover *handover, const struct mem
 		if (!handover->voter[i].answers)
 			member_ids_add(&down, handover->configured.id[i]);
 	return utf8_sprintf("%s. Repair what is missing, or see lost-site.rst. Only if the other "
-			    "nodes are powered off, run cmruncl -n %s --powered-off %s", cause,
+			    "nodes are powered off, run tocsin start --cluster -n %s "
+			    "--powered-off %s", cause,
 			    clconfd_ids_print(handover->conf, &up, " -n ", names),
 			    clconfd_ids_print(handover->conf, &down, " --powered-off ", off));
 }

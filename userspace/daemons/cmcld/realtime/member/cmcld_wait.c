@@ -66,8 +66,8 @@ static void minority_print(const struct cmcld *cmcld, const struct member_awaite
 	base_str_print(text, size, "start more nodes%s: the nodes that are up are not a majority "
 		       "of the last members, and might form a second cluster. If the others are "
 		       "up, check the network and the routes to them. Only if they are powered "
-		       "off: cmruncl -n %s --powered-off %s", arbiter, fit ? up : "NODE...",
-		       fit ? off : "NODE...");
+		       "off: tocsin start --cluster -n %s --powered-off %s", arbiter,
+		       fit ? up : "NODE...", fit ? off : "NODE...");
 }
 
 /* An awaited node that is certainly not powered off, or NULL. */
