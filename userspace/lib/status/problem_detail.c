@@ -90,8 +90,8 @@ static const struct detail details[] = {
 	  "Intermediate certificates are not checked." },
 	{ "interface_down",
 	  "The reason 'no uplink' means that a bridge or bond has no working port to the outside; "
-	  "after you have removed one on purpose, run cmmodnet -e. If the interface was renamed, "
-	  "give it its name again or change the cluster file." },
+	  "after you have removed one on purpose, run cmmodnet -e INTERFACE. If the interface was "
+	  "renamed, give it its name again or change the cluster file." },
 	{ "default_route_missing",
 	  "A failover package moves to a node that has a default route. This node still takes a "
 	  "package as a last resort, because it can serve the clients in its own subnets." },
@@ -111,7 +111,7 @@ static const struct detail details[] = {
 	  "/dev/sgN, and then sg_persist --out --clear --param-rk=1 /dev/sgN." },
 	{ "reservation_not_shared",
 	  "If the storage cannot share reservations, FORCED_PR_DISABLE yes accepts the risk and "
-	  "ends the warning." },
+	  "ends the warning from the package's next start." },
 	{ "package_halt_failed",
 	  "tocsin why and tocsin logs show the step that has failed. If you cannot repair it now, "
 	  "tocsin start starts the package again on the same node. To let another node start it, "
@@ -146,13 +146,14 @@ static const struct detail details[] = {
 	  "is." },
 	{ "guest_storage_lost",
 	  "After 60 s of errors the guest is powered off and boots elsewhere, if another node "
-	  "reaches its images. A guest whose mount only hangs stays, because the mount may still "
-	  "deliver its writes. If only this node has lost the server and you cannot repair that, "
-	  "power the node off." },
+	  "reaches its images. A package with storage of its own follows storage_check_timeout "
+	  "instead. A guest whose mount only hangs stays, because the mount may still deliver its "
+	  "writes. If only this node has lost the server and you cannot repair that, power the "
+	  "node off." },
 	{ "guest_network_lost",
-	  "After 10 s the guest moves to a node where its networks work, at most once in 10 "
-	  "minutes; a guest that cannot migrate moves only if it has lost all of them. tocsin why "
-	  "shows this move as an administrator's command." },
+	  "After 10 s the guest moves to a node where its networks work, but off the same node at "
+	  "most once in 10 minutes; a guest that cannot migrate moves only if it has lost all of "
+	  "them. tocsin why shows this move as an administrator's command." },
 	{ "guest_state_behind",
 	  "The state may have 16 MiB after compression, and the nodes need tar, gzip and cmp. "
 	  "After virsh undefine --nvram the guest writes its variables to a deleted file; use "

@@ -94,15 +94,17 @@ const char *const conf_details[CONF_TAGS] = {
 		"groups that the node needs at boot, and no tag. Then rebuild the initramfs, and "
 		"restart the package.",
 	[CONF_TAG_PV] =
-		"The package does not start on a node that cannot reserve it.",
+		"The package does not start on a node that cannot reserve it, unless the cluster "
+		"has FORCED_PR_DISABLE yes.",
 	[CONF_TAG_FS_NAME] =
 		"A mount or unmount may take 30 minutes, and fsck a day, unless run_script_timeout "
-		"or halt_script_timeout is shorter. If a file system comes up read-only without "
-		"the option ro, the package tries another node.",
+		"or halt_script_timeout is shorter. By default they are: they allow for about 30 "
+		"minutes of fsck, and two of unmounting. If a file system comes up read-only "
+		"without the option ro, the package tries another node.",
 	[CONF_TAG_LIVE_MIGRATION] =
-		"A node migrates two guests at a time. If a migration fails, the guest stays, and "
-		"a failback is postponed for 10 minutes; only tocsin stop -f NODE shuts the guest "
-		"down.",
+		"For a standby, its own halt or a failback, a node migrates two guests at a time. "
+		"If a migration fails, the guest stays, and a failback is postponed for 10 "
+		"minutes; only tocsin stop -f NODE shuts the guest down.",
 	[CONF_TAG_IP_SOURCE] =
 		"A UDP server must bind to any further address itself.",
 	[CONF_TAG_MONITORED] =
@@ -120,7 +122,8 @@ const char *const conf_details[CONF_TAGS] = {
 		"Do not order the unit after tocsin-leave.service. A path or socket unit fails "
 		"when its service starts more than five times in 10 s, unless that service has "
 		"StartLimitIntervalSec=0. With RemainAfterExit=yes, the end of the unit's last "
-		"process is a failure, unless the service's probe still passes.",
+		"process is a failure if it has left a daemon, unless the service's probe still "
+		"passes.",
 	[CONF_TAG_OCF_PROMOTABLE] =
 		"This service can be renamed or removed only while its package is halted. Its "
 		"scores keep the old name, so delete them with cmattr.",
@@ -132,7 +135,7 @@ const char *const conf_details[CONF_TAGS] = {
 		"storage is unavailable.",
 	[CONF_TAG_SERVICE_RESTART] =
 		"A service that keeps ending is restarted after growing pauses, of up to a minute "
-		"with unlimited. cmmodpkg -R sets the count back.",
+		"with unlimited. cmmodpkg -R -s SERVICE PACKAGE sets the count back.",
 	[CONF_TAG_SERVICE_HALT] =
 		"A unit that asks for more must finish 60 s before halt_script_timeout. Its "
 		"timeout infinity counts as an hour.",

@@ -31,7 +31,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_LOCK_LUN] = {
 		"This node's name for a small shared disk that decides between two equal halves "
 		"of the cluster, in place of a quorum server. Give it for all nodes or for none. "
-		"cmapplyconf formats it if it is empty." },
+		"tocsin apply formats it if it is empty." },
 	[CONF_TAG_QS_ADDR] = {
 		"A second address of the same quorum server, on another network." },
 	[CONF_TAG_QS_PORT] = {
@@ -146,7 +146,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"to " N(CONF_TARGETS_MAX) ".",
 		.absent = "the other members" },
 	[CONF_TAG_MAX_PACKAGES] = {
-		"The most packages that the cluster may have; cmapplyconf refuses more." },
+		"The most packages that the cluster may have; tocsin apply refuses more." },
 	[CONF_TAG_PR_DISABLE] = {
 		"With yes, the disks of packages get no persistent reservation. Nothing then "
 		"keeps out the writes of a virtual machine that continues after a pause." },
@@ -211,7 +211,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		.absent = "*" },
 	[CONF_TAG_AUTO_RUN] = {
 		"Whether the package starts when the cluster forms, and fails over. This is the "
-		"initial value of AUTO_RUN, which cmmodpkg and cmhaltpkg change." },
+		"initial value of AUTO_RUN, which tocsin start and tocsin stop change." },
 	[CONF_TAG_NODE_FAIL_FAST] = {
 		"With yes, the node is reset when a start or halt of the package times out, "
 		"when a script of the start exits with 2, or when the package loses a monitored "
@@ -413,8 +413,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"Options for fsck.TYPE, which checks the file system before it is mounted.",
 		.absent = "-p for ext2, ext3 and ext4; other types are not checked" },
 	[CONF_TAG_LIVE_MIGRATION] = {
-		"The package's virtual machine runs on while cmmovepkg, a standby, cmhaltnode or "
-		"a failback moves it." },
+		"The package's virtual machine runs on while tocsin move, a standby, the halt of "
+		"its node or a failback moves it." },
 	[CONF_TAG_MIGRATION_TIMEOUT] = {
 		"A live migration that takes longer is aborted, and the guest stays on its node.",
 		.absent = "30 min" },
