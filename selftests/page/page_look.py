@@ -229,6 +229,7 @@ def time_axis(stage):
     page.until_text("#last-failure", "Node n3 was lost. mail was down for about 1 min 15 s.")
     page.until_text("#lanes tr", "mail", "1 min 15 s")
     page.until_text("#lanes tr + tr", "db", "16 h 48 min")
+    stage.shoot("incidents")
     assert page.run("""const { style } = document.querySelector("#lanes .planned");
         return [style.left, style.width];""") == ["50%", "10%"]
     page.run("document.querySelector('#incident-list li + li button').click()")
