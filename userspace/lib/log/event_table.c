@@ -51,7 +51,7 @@ static const struct event_kind event_kinds[] = {
 	  "Node @TOCSIN_PEER@ cannot write to /var/lib/tocsin",
 	  "That node's disk is read-only, has failed or hangs, so the node cannot vote. The node "
 	  "withdraws as soon as the quorum and all packages can do without it.",
-	  "Repair that file system (see tocsin help node_disk_failed).", NULL },
+	  "Repair that file system; see tocsin help node_disk_failed.", NULL },
 	{ "duplicate", "9a41b7e05c3d4f28864be2d19f70a6c3", LOG_INFO,
 	  "peer, mac",
 	  "Two machines claim to be node @TOCSIN_PEER@",
