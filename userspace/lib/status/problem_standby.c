@@ -79,8 +79,10 @@ static void find_failed_start(const struct problem_search *search, const json_t 
 {
 	const char *object = base_json_text(package, "name"), *name = base_json_text(node, "name");
 	struct problem_found found = {
-		"standby_not_ready", object, name, name, "its last start there has failed",
-		"{part} is not ready for {object}", PROBLEM_START_REMEDY, PROBLEM_START_COMMAND,
+		.id = "standby_not_ready", .object = object, .part = name, .node = name,
+		.why = "its last start there has failed",
+		.text = "{part} is not ready for {object}",
+		.remedy = PROBLEM_START_REMEDY, .command = PROBLEM_START_COMMAND,
 	};
 	struct problem_enabling enabling;
 
