@@ -119,10 +119,14 @@ int service_child_finish(pid_t pid, u64 timeout_ns, const char *progress);
 bool service_child_yield(bool on);
 /* From now on programs start in @cgroup, and are killed if this process is.  NULL: no longer. */
 int service_child_enter(const char *cgroup);
+/* Has service_child_enter() named a cgroup? */
+bool service_child_has_cgroup(void);
 /* Return: has @fd become readable before @until_ns? With -1 it only sleeps. */
 bool service_wait(int fd, u64 until_ns);
 /* The same for either of two. */
 bool service_wait_either(int fd, int other, u64 until_ns);
+/* The same for writing, as after connect(). */
+bool service_wait_writable(int fd, u64 until_ns);
 
 /* cmservice_probe.c. Return: true if it passes, else @why is set. */
 bool service_probe(const struct service *service, char *why, size_t size);

@@ -53,19 +53,29 @@ bool service_child_yield(bool on)
 	return before;
 }
 
-bool service_wait_either(int fd, int other, u64 until_ns)
+static bool poll_until(struct pollfd *ready, nfds_t count, u64 until_ns)
 {
-	struct pollfd ready[] = { { fd, POLLIN, 0 }, { other, POLLIN, 0 } };
-
 	for (;;) {
 		u64 now_ns = base_clock_ns();
 		u64 ms = until_ns > now_ns ? (until_ns - now_ns) / BASE_NS_PER_MS + 1 : 0;
 
-		if (poll(ready, 2, ms < INT32_MAX ? (int)ms : INT32_MAX) > 0)
+		if (poll(ready, count, ms < INT32_MAX ? (int)ms : INT32_MAX) > 0)
 			return true;
 		if (!ms)
 			return false;
 	}
+}
+
+bool service_wait_either(int fd, int other, u64 until_ns)
+{
+	struct pollfd ready[] = { { fd, POLLIN, 0 }, { other, POLLIN, 0 } };
+
+	return poll_until(ready, 2, until_ns);
+}
+
+bool service_wait_writable(int fd, u64 until_ns)
+{
+	return poll_until(&(struct pollfd){ fd, POLLOUT, 0 }, 1, until_ns);
 }
 
 bool service_wait(int fd, u64 until_ns)
@@ -188,6 +198,11 @@ int service_child_enter(const char *cgroup)
 	guarded = getpid();
 	cgroup_fd = cgroup ? open(cgroup, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
 	return cgroup && cgroup_fd < 0 ? -errno : 0;
+}
+
+bool service_child_has_cgroup(void)
+{
+	return cgroup_fd >= 0;
 }
 
 struct program {
