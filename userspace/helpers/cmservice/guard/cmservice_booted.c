@@ -6,7 +6,6 @@
  */
 #include "cmservice_family.h"
 
-#include <glob.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -97,17 +96,15 @@ bool service_booted_may_stop_soon(const char *head)
 	       time(NULL) <= st.st_mtime + AWAIT_S;
 }
 
-void service_booted_forget(void)
+void service_booted_forget(const json_t *written)
 {
-	char guard[BASE_PATH_MAX];
-	glob_t found = { 0 };
+	json_auto_t *heads = service_names_in(DONE_DIR, "");
+	char done[BASE_PATH_MAX];
 
-	glob(DONE_DIR "/*", GLOB_NOSORT, NULL, &found);
-	for (size_t i = 0; i < found.gl_pathc; i++) {
-		base_str_print(guard, sizeof(guard), UNIT_GUARD_DIR "/%s.d/" UNIT_DROP_IN,
-			       found.gl_pathv[i] + sizeof(DONE_DIR));
-		if (access(guard, F_OK))
-			unlink(found.gl_pathv[i]);
+	each_unit(heads, head) {
+		if (json_object_get(written, head))
+			continue;
+		base_str_print(done, sizeof(done), DONE_DIR "/%s", head);
+		unlink(done);
 	}
-	globfree(&found);
 }

@@ -13,7 +13,6 @@
 #include <installed/installed_conf.h>
 
 #include <fcntl.h>
-#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/file.h>
@@ -58,25 +57,14 @@
 /*
  * @heads: the units that this node's packages name, each with the name of its package
  * @units: all that get a guard, each with its text
+ * @saved: the files in MEMBERS_DIR
  */
 struct guards {
-	json_t *heads, *units;
+	json_t *heads, *units, *saved;
 };
 
 /* The process of one package updates the guards of all, so no unit is foreign to it meanwhile. */
 static bool serves_all;
-
-static bool file_has(const char *path, const char *text)
-{
-	char *found;
-	bool same;
-
-	if (base_file_read(path, UNIT_TEXT_MAX, &found) < 0)
-		return false;
-	same = !strcmp(found, text);
-	free(found);
-	return same;
-}
 
 bool service_guard_is_foreign(const char *unit)
 {
@@ -146,29 +134,28 @@ static bool may_run_here(const struct conf_node *self, const struct conf_package
 
 static void members_take(struct guards *guards, const struct conf_package *own, const char *head)
 {
-	json_t *members = json_object();
+	json_auto_t *members = NULL;
 	char path[BASE_PATH_MAX];
 
+	if (!json_object_get(guards->saved, head))
+		return;
+	members = json_object();
 	base_str_print(path, sizeof(path), MEMBERS_DIR "/%s", head);
 	service_members_load(path, members);
 	each_unit(members, name)
 		guard_take(guards, own, name, head);
-	json_decref(members);
 }
 
 static void former_heads_forget(const struct guards *guards)
 {
-	glob_t found = { 0 };
+	char path[BASE_PATH_MAX];
 
-	glob(MEMBERS_DIR "/*", GLOB_NOSORT, NULL, &found);
-	for (size_t i = 0; i < found.gl_pathc; i++) {
-		const char *head = found.gl_pathv[i] + sizeof(MEMBERS_DIR);
-
+	each_unit(guards->saved, head) {
+		base_str_print(path, sizeof(path), MEMBERS_DIR "/%s", head);
 		if ((conf_unit_is_head(head) || unit_is(head, ".service")) &&
 		    !json_object_get(guards->units, head))
-			unlink(found.gl_pathv[i]);
+			unlink(path);
 	}
-	globfree(&found);
 }
 
 static void head_take(struct guards *guards, const struct conf_package *own, const char *head)
@@ -219,12 +206,11 @@ static void former_take(struct guards *guards, bool known, bool ask)
 }
 
 /*
- * @touched: see service_lists_renew(); NULL in the generator, which cannot ask systemd
+ * @touched, @reloaded: see service_lists_renew(); NULL in the generator, which cannot ask systemd
  * Return: a new object with the text of each unit's guard; NULL if cmclconfig cannot be read.
  */
-static json_t *guards_find(struct conf **conf, const json_t *touched)
+static json_t *guards_find(struct conf **conf, const json_t *touched, bool reloaded)
 {
-	bool reloaded = touched && !unlink(UNIT_GUARD_DIR MEMBERS_DUE);
 	struct guards guards;
 	const char *reason;
 	int err = installed_conf_renew(CONF_BINARY_PATH, conf, &reason);
@@ -234,21 +220,24 @@ static json_t *guards_find(struct conf **conf, const json_t *touched)
 			reason);
 		return NULL;
 	}
-	guards = (struct guards){ json_object(), json_object() };
+	guards = (struct guards){ .heads = json_object(), .units = json_object() };
 	serves_all = true;
 	service_bus_remember(false);
 	if (!err) {
 		conf_walk(&guards, *conf, head_take);
 		if (touched)
 			service_lists_renew(guards.heads, touched, reloaded);
-		conf_walk(&guards, *conf, members_take);
 	}
+	guards.saved = service_names_in(MEMBERS_DIR, "");
+	if (!err)
+		conf_walk(&guards, *conf, members_take);
 	former_take(&guards, !err && conf_node_by_name(*conf, base_host_name()), touched);
 	if (touched)
 		former_heads_forget(&guards);
 	service_bus_remember(false);
 	serves_all = false;
 	json_decref(guards.heads);
+	json_decref(guards.saved);
 	return guards.units;
 }
 
@@ -274,7 +263,7 @@ static bool guards_write(const char *directory, json_t *units)
 int service_guards_generate(const char *directory)
 {
 	struct conf *conf = NULL;
-	json_auto_t *units = guards_find(&conf, NULL);
+	json_auto_t *units = guards_find(&conf, NULL, false);
 	bool written = guards_write(directory, units);
 	char path[BASE_PATH_MAX];
 
@@ -285,30 +274,24 @@ int service_guards_generate(const char *directory)
 	return !units || !written;
 }
 
-/* @path: "UNIT.d/FILE" */
-static const char *unit_of_path(const char *path, char unit[UNIT_NAME_SIZE])
+/*
+ * @written: replaced by the guards that are written
+ * Return: what guards_write() would have to change, as a new object; NULL as in guards_find().
+ */
+static json_t *changes_find(struct conf **conf, json_t *touched, json_t **written)
 {
-	base_str_print(unit, UNIT_NAME_SIZE, "%.*s", (int)(strcspn(path, "/") - strlen(".d")),
-		       path);
-	return unit;
-}
+	bool reloaded = !unlink(UNIT_GUARD_DIR MEMBERS_DUE);
+	json_t *changes = guards_find(conf, touched, reloaded);
 
-/* Return: what guards_write() would have to change, as a new object; NULL as in guards_find(). */
-static json_t *changes_find(struct conf **conf, const json_t *touched)
-{
-	json_t *changes = guards_find(conf, touched);
-	char unit[UNIT_NAME_SIZE];
-	glob_t found = { 0 };
-
-	glob(UNIT_GUARD_DIR "/*.d/" UNIT_DROP_IN, GLOB_NOSORT, NULL, &found);
-	for (size_t i = 0; changes && i < found.gl_pathc; i++) {
-		unit_of_path(found.gl_pathv[i] + sizeof(UNIT_GUARD_DIR), unit);
+	json_decref(*written);
+	*written = service_written_read(touched, reloaded);
+	if (!changes)
+		return NULL;
+	each_unit(*written, unit)
 		if (!json_object_get(changes, unit))
 			utf8_object_set_new(changes, unit, json_null());
-		else if (file_has(found.gl_pathv[i], base_json_text(changes, unit)))
+		else if (service_written_has(*written, unit, base_json_text(changes, unit)))
 			json_object_del(changes, unit);
-	}
-	globfree(&found);
 	return changes;
 }
 
@@ -334,14 +317,14 @@ static bool changes_make(json_t *changes, int lock)
 }
 
 /* Brings the guards up to date. Return: NULL, or why that has failed. */
-static const char *guards_renew(struct conf **conf, int lock, json_t *units)
+static const char *guards_renew(struct conf **conf, int lock, json_t *units, json_t **written)
 {
 	json_auto_t *touched = json_incref(units) ?: json_object();
 	bool interrupted = lseek(lock, 0, SEEK_END) > 0;
 
 	/* The configuration may change meanwhile, and a new guard may change the members. */
 	for (int rounds = 0; ; rounds++, interrupted = false) {
-		json_t *changes = changes_find(conf, touched);
+		json_t *changes = changes_find(conf, touched, written);
 
 		json_decref(touched);
 		touched = changes;
@@ -358,49 +341,50 @@ static const char *guards_renew(struct conf **conf, int lock, json_t *units)
 }
 
 /* A failed stop leaves the run's drop-in without its permit. It must not outlast the guard. */
-static bool left_remove(const char *path)
+static bool left_remove(const char *unit)
 {
-	const char *unit = path + sizeof(UNIT_RUN_DIR);
-	int length = (int)strcspn(unit, "/");
-	char other[BASE_PATH_MAX], *text;
+	char path[BASE_PATH_MAX], *text;
 	bool asserts;
 
-	base_str_print(other, sizeof(other), UNIT_GUARD_DIR "/%s", unit);
-	if (!access(other, F_OK) || base_file_read(path, UNIT_TEXT_MAX, &text) < 0)
+	base_str_print(path, sizeof(path), UNIT_RUN_DIR "/%s.d/" UNIT_DROP_IN, unit);
+	if (base_file_read(path, UNIT_TEXT_MAX, &text) < 0)
 		return false;
 	/* STORED: the drop-ins of 0.2 have no permits. */
 	asserts = strstr(text, UNIT_PERMIT);
 	free(text);
-	base_str_print(other, sizeof(other), UNIT_RUN_DIR "/%.*s/" UNIT_PERMIT, length, unit);
-	return asserts && access(other, F_OK) && !unlink(path);
+	return asserts && !service_unit_marked(unit, UNIT_PERMIT) && !unlink(path);
+}
+
+static void directory_release(const char *unit)
+{
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), UNIT_RUN_DIR "/%s.d/" KEEP_MARK, unit);
+	if (unlink(path))
+		return;
+	*strrchr(path, '/') = '\0';
+	rmdir(path);
 }
 
 /*
- * systemd lists the files of all units anew whenever UNIT_RUN_DIR has changed. So with many units
- * their directories are made beforehand, and no start or halt has to make or remove one.
+ * Lets the directories of the runs' drop-ins follow the guards. systemd lists the files of all
+ * units anew whenever UNIT_RUN_DIR has changed. So with many units their directories are made
+ * beforehand, and no start or halt has to make or remove one.
+ * Return: true if a drop-in was removed.
  */
-static void directories_keep(void)
+static bool directories_update(json_t *written)
 {
-	char unit[UNIT_NAME_SIZE], path[BASE_PATH_MAX];
-	glob_t guards = { 0 }, marks = { 0 };
+	json_auto_t *present = service_names_in(UNIT_RUN_DIR, ".d");
+	bool removed = false;
 
-	glob(UNIT_GUARD_DIR "/*.d/" UNIT_DROP_IN, GLOB_NOSORT, NULL, &guards);
-	for (size_t i = 0; guards.gl_pathc >= KEEP_FROM && i < guards.gl_pathc; i++) {
-		unit_of_path(guards.gl_pathv[i] + sizeof(UNIT_GUARD_DIR), unit);
-		if (!service_unit_marked(unit, KEEP_MARK))
+	each_unit(written, unit)
+		if (json_object_del(present, unit) && json_object_size(written) >= KEEP_FROM)
 			service_unit_mark(unit, KEEP_MARK, true);
+	each_unit(present, unit) {
+		removed |= left_remove(unit);
+		directory_release(unit);
 	}
-	glob(UNIT_RUN_DIR "/*.d/" KEEP_MARK, GLOB_NOSORT, NULL, &marks);
-	for (size_t i = 0; i < marks.gl_pathc; i++) {
-		base_str_print(path, sizeof(path), UNIT_GUARD_DIR "/%s.d/" UNIT_DROP_IN,
-			       unit_of_path(marks.gl_pathv[i] + sizeof(UNIT_RUN_DIR), unit));
-		if (!access(path, F_OK) || unlink(marks.gl_pathv[i]))
-			continue;
-		base_str_print(path, sizeof(path), UNIT_RUN_DIR "/%s.d", unit);
-		rmdir(path);
-	}
-	globfree(&guards);
-	globfree(&marks);
+	return removed;
 }
 
 int service_guards_lock(void)
@@ -414,21 +398,15 @@ int service_guards_lock(void)
 
 int service_guards_update(struct conf **conf, int lock, json_t *units)
 {
-	const char *failure = guards_renew(conf, lock, units);
-	glob_t found = { 0 };
-	bool removed = false;
+	json_auto_t *written = NULL;
+	const char *failure = guards_renew(conf, lock, units, &written);
 
 	if (failure) {
 		fprintf(stderr, "cmservice: the guards of units are outdated: %s\n", failure);
 		return 1;
 	}
-	glob(UNIT_RUN_DIR "/*.d/" UNIT_DROP_IN, GLOB_NOSORT, NULL, &found);
-	for (size_t i = 0; i < found.gl_pathc; i++)
-		removed |= left_remove(found.gl_pathv[i]);
-	globfree(&found);
-	directories_keep();
-	service_booted_forget();
-	return removed && service_bus_call("Reload", "") < 0;
+	service_booted_forget(written);
+	return directories_update(written) && service_bus_call("Reload", "") < 0;
 }
 
 /* A multi-node package may run here, too. Its start stops what it finds. */

@@ -99,15 +99,6 @@ static json_t *members_save(const char *head)
 	return list;
 }
 
-static void lists_write(const json_t *lists)
-{
-	char *text = json_dumps(lists, JSON_COMPACT);
-
-	if (!text || base_file_write(UNIT_LISTS, text, strlen(text), 0644))
-		unlink(UNIT_LISTS);
-	free(text);
-}
-
 void service_lists_renew(json_t *heads, const json_t *touched, bool all)
 {
 	json_auto_t *old = all ? NULL : json_load_file(UNIT_LISTS, 0, NULL);
@@ -130,5 +121,5 @@ void service_lists_renew(json_t *heads, const json_t *touched, bool all)
 		    utf8_object_set_new(lists, head, members_save(head)))
 			json_object_del(lists, head);
 	if (!json_equal(old, lists))
-		lists_write(lists);
+		service_cache_save(UNIT_LISTS, lists);
 }

@@ -66,6 +66,19 @@ void service_list_save(const char *path, json_t *units);
  */
 void service_lists_renew(json_t *heads, const json_t *touched, bool all);
 
+/* cmservice_written.c */
+/* Return: a new set of the names in @directory that end in @suffix, without it. */
+json_t *service_names_in(const char *directory, const char *suffix);
+/* Saves what can be found out again. After a failure the file is absent, and not outdated. */
+void service_cache_save(const char *path, const json_t *cache);
+/**
+ * service_written_read - the units that have a guard, as a new object
+ * @touched: the guards of these units are read anew; with @all, each guard is
+ */
+json_t *service_written_read(json_t *touched, bool all);
+/* Is @text the guard of @unit, according to that object? */
+bool service_written_has(const json_t *written, const char *unit, const char *text);
+
 /* cmservice_guard.c */
 /* Add those of the saved members that are masked or missing now. */
 void service_guard_masked_add(const char *head, struct family *family);
@@ -91,7 +104,7 @@ void service_booted_stop(const char *package, const char *head, const char *name
 /* Was that only just done? */
 bool service_booted_may_stop_soon(const char *head);
 /* A unit that has lost its guard gets another turn with its next one. */
-void service_booted_forget(void);
+void service_booted_forget(const json_t *written);
 
 /* cmservice_family_end.c; as in struct service_type */
 /* Is it a service that has no members, nor had any at its start? */
