@@ -215,13 +215,14 @@ static void ends_note(const struct clconfd *daemon, const struct conf *conf, con
 	}
 }
 
-/* @calm: the last event is some seconds old */
-static void review(const struct clconfd *daemon, const struct conf *conf, bool calm)
+/* @calm: the last event is some seconds old. Return: an incident is open, or may be. */
+static bool review(const struct clconfd *daemon, const struct conf *conf, bool calm)
 {
 	u64 pause_ns = 0;
 	json_auto_t *list = clconfd_record_list(daemon), *status = NULL;
 	const char *blackout = NULL;
 	const json_t *incident;
+	bool open = !list;
 	size_t at;
 
 	json_array_foreach(json_object_get(list, "incidents"), at, incident) {
@@ -230,16 +231,18 @@ static void review(const struct clconfd *daemon, const struct conf *conf, bool c
 		if (base_json_int(incident, "end_us") ||
 		    base_json_is(incident, "cause", "isolation"))
 			continue;
+		open = true;
 		if (calm && !status)
 			status = clconfd_watch_status(daemon, &pause_ns) ?: json_object();
 		ends_note(daemon, conf, status, incident);
 	}
 	if (list)
 		report_publish(daemon, blackout);
+	return open;
 }
 
-/* @patient: a node that has not answered is waited for, and so are late events */
-static void turn(const struct clconfd *daemon, bool patient)
+/* @patient: waits for a node that has not answered, and for late events. Return: as review(). */
+static bool turn(const struct clconfd *daemon, bool patient)
 {
 	s64 joins = incident_joins(clconfd_record_lock(daemon));
 	json_auto_t *missing = NULL;
@@ -250,7 +253,7 @@ static void turn(const struct clconfd *daemon, bool patient)
 	clconfd_record_unlock();
 	conf = clconfd_cmcld_runs(daemon) ? clconfd_conf_installed(daemon) : NULL;
 	if (!conf)
-		return;
+		return true;
 	missing = clconfd_incidents_fetch(daemon, conf);
 	clconfd_record_lock(daemon);
 	if (shared.fetched != joins && !(patient && json_array_size(missing))) {
@@ -258,7 +261,7 @@ static void turn(const struct clconfd *daemon, bool patient)
 		shared.stamp++;
 	}
 	clconfd_record_unlock();
-	review(daemon, conf, !patient);
+	return review(daemon, conf, !patient);
 }
 
 /* A node that has joined lacks what happened while it was away, and the others may fail next. */
@@ -288,12 +291,13 @@ static void *follow(void *arg)
 	const struct clconfd *daemon = arg;
 	unsigned int age_s = 0, due_s = 0;
 	u64 seen = 0, reviewed = 0;
+	bool open = true;
 
 	for (;; sleep(1), age_s++) {
 		u64 spool = clconfd_watch_stamp(clconfd_run(daemon, SPOOL_NAME));
 		u64 installed = clconfd_watch_stamp(clconfd_etc(daemon, "cmclconfig"));
 
-		if (installed != reviewed && spool && spool == seen)
+		if (open && installed != reviewed && spool && spool == seen)
 			review_after_change(daemon);
 		reviewed = installed;
 		/* It waits a while for a quiet second, so that a takeover has the CPUs. */
@@ -309,7 +313,7 @@ static void *follow(void *arg)
 		}
 		if (age_s < due_s || !spool)
 			continue;
-		turn(daemon, due_s < 4 && age_s < 4);
+		open = turn(daemon, due_s < 4 && age_s < 4);
 		age_s = 0;
 		due_s = 2 * due_s < FETCH_S_MAX ? 2 * due_s : FETCH_S_MAX;
 	}
