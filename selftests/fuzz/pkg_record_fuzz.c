@@ -8,6 +8,7 @@
  */
 
 #include <pkg/base/pkg_private.h>
+#include "../unit/conf_by_hand.h"
 #include "must.h"
 
 #define SELF	1
@@ -41,7 +42,7 @@ static struct pkg *begin(bool recalling)
 	if (!pkg)
 		pkg = malloc(pkg_size());
 	must(pkg);
-	memcpy(conf.package[0].name, "web", 4);
+	memcpy(package_by_hand(&conf, 0)->name, "web", 4);
 	conf.package[0].auto_run = true;
 	conf.package[0].node_count = 2;
 	conf.package[0].node[0].id = SELF;

@@ -7,14 +7,14 @@
 #include "must.h"
 
 static struct conf conf = { .cluster.subnet_count = 1 };
-static struct conf_package package;
+static struct conf_unpacked room;
 
 static void outline_read(struct conf_outline outline)
 {
+	const struct conf_package *package = conf_outline_unpack(outline, &room);
 	struct conf_resource resource;
 
-	conf_outline_unpack(outline, &package);
-	must(strlen(package.name) <= CONF_NAME_MAX && package.service_count <= CONF_SERVICES_MAX);
+	must(strlen(package->name) <= CONF_NAME_MAX && package->service_count <= CONF_SERVICES_MAX);
 	must(strlen(conf_outline_name(outline)) <= outline.size);
 	must(conf_outline_monitored(outline, &conf) <= 1);
 	for (u32 at = 0; conf_outline_resource(outline, &at, &resource); )

@@ -8,6 +8,7 @@
 #include <pkg/pkg_ready.h>
 #include <pkg/pkg_solo.h>
 
+#include "../unit/conf_by_hand.h"
 #include "sim_world.h"
 
 #define ADMIN_LEAVE	1
@@ -45,9 +46,8 @@ static void configure(const struct sim_world *world)
 	core_assert(conf);
 	conf->package_count = (u16)params->packages;
 	for (u32 p = 0; p < params->packages; p++) {
-		struct conf_package *package = &conf->package[p];
+		struct conf_package *package = package_by_hand(conf, (u16)p);
 
-		memset(package, 0, sizeof(*package));
 		snprintf(package->name, sizeof(package->name), "p%u", p);
 		package->auto_run = true;
 		package->fail_fast_limit = RESET_LIMIT;

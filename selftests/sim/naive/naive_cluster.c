@@ -6,6 +6,8 @@
 
 #include <pkg/base/pkg_private.h>
 
+#include "../../unit/conf_by_hand.h"
+
 #define QUEUE		64
 #define SCRIPTS_MAX	1000	/* after one event; more would be no end */
 
@@ -293,7 +295,7 @@ void cluster_form(const struct setup *c)
 		node->placement.capacity[0] = c->capacity[n] ? (u32)c->capacity[n] : CONF_NO_AMOUNT;
 	}
 	each_package(p, c)
-		configure_package(p, &conf->package[conf->package_count++]);
+		configure_package(p, package_by_hand(conf, conf->package_count++));
 	each_node(n)
 		pkg_configure(pkg[n], conf);
 	feed(view.coordinator, &(struct pkg_event){ .type = PKG_TIMER });

@@ -8,6 +8,8 @@
 #include <assist/assist.h>
 #include <conf/conf_address.h>
 
+#include "../conf_by_hand.h"
+
 static u8 buffer[ASSIST_MESSAGE_MAX];
 static struct assist_message in, out;
 
@@ -206,11 +208,12 @@ static void damage(void **state)
 static void from_configuration(void **state)
 {
 	struct conf *conf = calloc(1, sizeof(*conf));
-	struct conf_package *p = &conf->package[0];
+	struct conf_package *p;
 	struct assist_package package;
 	char scratch[256];
 
 	conf_init(conf);
+	p = package_by_hand(conf, 0);
 	conf->package_count = 1;
 	conf->cluster.node_count = 1;
 	conf->cluster.node[0].id = 4;

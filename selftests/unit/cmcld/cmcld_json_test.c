@@ -8,6 +8,7 @@
 
 #include <stdlib.h>
 
+#include "../conf_by_hand.h"
 #include "cmcld_json.h"
 #include "cmcld_link.h"
 
@@ -36,7 +37,7 @@ static void node_fill(struct conf *conf, int i, const char *name)
 
 static void package_fill(struct conf *conf)
 {
-	struct conf_package *package = &conf->package[0];
+	struct conf_package *package = package_by_hand(conf, 0);
 
 	conf->package_count = 1;
 	memcpy(package->name, "web", 4);

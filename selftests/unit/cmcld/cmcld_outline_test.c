@@ -126,14 +126,14 @@ static void an_outline_says_what_the_configuration_said(void **state)
 		"service_restart unlimited\n" COMMAND("y") "service_fail_fast_enabled yes\n", "");
 	struct conf_outline outline = conf_outline_make(conf, conf->package, "n1", room[0]);
 	json_t *shown = json_object(), *storage = cmcld_json_storage(conf, conf->package, true);
-	static struct conf_package former;
+	static struct conf_unpacked former;
 
 	cmcld_json_run(shown, outline, true);
 	assert_true(json_equal(json_object_get(shown, "storage"), storage));
 	conf_outline_unpack(outline, &former);
 	assert_int_equal(former.service[0].restart, CONF_RESTART_UNLIMITED);
 	assert_true(former.service[1].fail_fast);
-	assert_int_equal(former.address_count, 1);
+	assert_int_equal(former.package.address_count, 1);
 	assert_memory_equal(&former.address[0].subnet, &conf->package->address[0].subnet,
 			    sizeof(struct conf_address));
 	assert_int_equal(conf_outline_monitored(outline, conf), 1);

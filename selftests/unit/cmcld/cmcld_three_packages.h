@@ -10,6 +10,8 @@
 
 #include <pkg/pkg.h>
 
+#include "../conf_by_hand.h"
+
 #define THREE		3
 #define THREE_WAIT_NS	(1000 * CORE_NS_PER_MS)
 
@@ -26,8 +28,8 @@ static inline void three_conf(struct conf *conf)
 	conf_init(conf);
 	conf->cluster.node_count = THREE;
 	conf->package_count = 2;
-	memcpy(conf->package[0].name, "web", 4);
-	memcpy(conf->package[1].name, "db", 3);
+	memcpy(package_by_hand(conf, 0)->name, "web", 4);
+	memcpy(package_by_hand(conf, 1)->name, "db", 3);
 	for (i = 0; i < THREE; i++) {
 		conf->cluster.node[i].id = (u16)(i + 1);
 		memcpy(conf->cluster.node[i].name, nodes[i], 3);

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "../conf_by_hand.h"
 #include "cmcld_job.h"
 #include "cmcld_ops.h"
 
@@ -38,7 +39,8 @@ static inline void conf_fill(struct conf *conf)
 		memcpy(node->name, names[i], 3);
 	}
 	conf->cluster.node_count = 2;
-	memcpy(conf->package[0].name, "web", 4);
+	memcpy(package_by_hand(conf, 0)->name, "web", 4);
+	package_by_hand(conf, 1);
 	conf->package_count = 1;
 }
 

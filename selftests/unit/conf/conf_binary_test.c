@@ -149,20 +149,43 @@ static void test_missing_record_is_default(void **state)
 	case_free(run);
 }
 
-static void test_packages_alone(void **state)
+static void change_ignore(void *arg, const struct conf_change *change)
+{
+}
+
+/* The comparison of two decoded configurations skips the packages whose sums are equal. */
+static void test_stored_sums(void **state)
+{
+	struct conf_case *run = good_case("good-migration.case");
+	struct conf *before = malloc(sizeof(*before));
+
+	assert_int_equal(conf_decode(before, bytes, (size_t)encode(run), NULL), 0);
+	run->conf->package[1].log_level++;
+	run->conf->cluster.generation++;
+	assert_int_equal(conf_decode(decoded, bytes, (size_t)encode(run), NULL), 0);
+	for (u16 i = 0; i < decoded->package_count; i++)
+		assert_int_equal(decoded->package[i].stored_sum != before->package[i].stored_sum,
+				 i == 1);
+	assert_int_equal(conf_diff(before, decoded, change_ignore, NULL), 1);
+
+	/* A copy has its own lists, and may be changed. */
+	conf_copy(decoded, before);
+	decoded->package[0].service[0].restart++;
+	assert_int_equal(conf_diff(before, decoded, change_ignore, NULL), 1);
+	free(before);
+	case_free(run);
+}
+
+/* Each file takes room in the lists, also one that replaces a package. */
+static void test_lists_full(void **state)
 {
 	struct conf_case *run = good_case("good-placement.case");
-	int end = encode(run);
-	u8 own[4096];
 
-	for (u16 i = run->conf->package_count; i--; ) {
-		int size = conf_encode_package(run->conf, &run->conf->package[i], own, sizeof(own));
-
-		assert_in_range(size, 1, end);
-		end -= size;
-		assert_memory_equal(own, bytes + end, size);
-	}
-	assert_int_equal(conf_encode_package(run->conf, run->conf->package, own, 1), -ENOSPC);
+	run->conf->lists_used.service = (CONF_LISTS_PACKAGES - 1) * CONF_SERVICES_MAX + 1;
+	conf_parse_package(run->conf, "package_name last\n", strlen("package_name last\n"), 0,
+			   run->report);
+	assert_true(run->conf->item_full);
+	assert_int_equal(conf_check(run->conf, run->report), -EINVAL);
 	case_free(run);
 }
 
@@ -292,7 +315,8 @@ int main(void)
 		cmocka_unit_test(test_damage_inside),
 		cmocka_unit_test(test_versions),
 		cmocka_unit_test(test_missing_record_is_default),
-		cmocka_unit_test(test_packages_alone),
+		cmocka_unit_test(test_stored_sums),
+		cmocka_unit_test(test_lists_full),
 		cmocka_unit_test(test_file_is_decoded_once),
 		cmocka_unit_test(test_no_room),
 		cmocka_unit_test(test_largest),

@@ -60,7 +60,10 @@ static inline struct conf_case *case_new(void)
 	assert_non_null(run->conf);
 	assert_non_null(run->report);
 	/* Fields that conf_init() leaves alone must not matter. */
-	memset(run->conf, 0xa5, sizeof(*run->conf));
+	memset(run->conf, 0xa5, offsetof(struct conf, lists));
+#define LIST_SPOIL(name, most) \
+	memset(run->conf->lists.name, 0xa5, 4 * most * sizeof(*run->conf->lists.name));
+	CONF_LISTS_EACH(LIST_SPOIL)
 	conf_init(run->conf);
 	run->report->file = case_files;
 	return run;

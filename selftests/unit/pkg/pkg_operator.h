@@ -55,7 +55,8 @@ static bool is_saved(u16 n, u16 package)
 static void run_recall(u16 n, u16 package)
 {
 	const struct truth *truth = &w.node[n].truth[package];
-	static struct conf_package former;
+	static struct conf_service services[CONF_SERVICES_MAX];
+	static struct conf_package former = { .service = services };
 
 	former.service_count = (u8)__builtin_popcount(truth->all);
 	for (u8 s = 0; s < former.service_count; s++)

@@ -8,6 +8,8 @@
 #include <pkg/base/pkg_table.h>
 #include <pkg/pkg_failover.h>
 
+#include "../conf_by_hand.h"
+
 #define CHAIN	5
 
 static struct pkg *pkg;
@@ -44,7 +46,7 @@ static void configure(void)
 		conf->cluster.node[n].placement.capacity[0] = 4 * CHAIN + 1;
 	}
 	for (u16 p = 0; p < CONF_PACKAGES_MAX; p++) {
-		struct conf_package *package = &conf->package[p];
+		struct conf_package *package = package_by_hand(conf, p);
 
 		snprintf(package->name, sizeof(package->name), "p%u", p);
 		package->auto_run = true;

@@ -5,13 +5,13 @@
 
 #include <pkg/pkg_isolation.h>
 
+#include "../conf_by_hand.h"
 #include "pkg_world_run.h"
 
 WORLD struct conf_package *package_add(const char *name)
 {
-	struct conf_package *p = &conf->package[conf->package_count++];
+	struct conf_package *p = package_by_hand(conf, conf->package_count++);
 
-	memset(p, 0, sizeof(*p));
 	snprintf(p->name, sizeof(p->name), "%s", name);
 	p->auto_run = true;
 	p->fail_fast_limit = CONF_FAIL_FAST_LIMIT;

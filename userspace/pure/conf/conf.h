@@ -317,6 +317,9 @@ struct conf_pev {
  *	@fail_fast_period_ns
  * @priority: 1 (highest) .. 3000, or CONF_NO_PRIORITY
  * @run_script, @halt_script: control scripts; 0 for a package that is made of modules
+ * @stored_sum: a checksum of its records and those of the cluster, as conf_decode() has read them;
+ *	0 after conf_copy() or conf_check(), whose callers may change the package
+ * @service, @address, @monitored, @pev, @policy: point into the conf_lists of its configuration
  */
 struct conf_package {
 	char name[CONF_NAME_MAX + 1];
@@ -349,14 +352,37 @@ struct conf_package {
 	u8 pev_count;
 	u8 policy_count;
 	u8 unread;			/* CONF_UNREAD_ */
+	u64 stored_sum;
+	struct conf_service *service;
+	struct conf_package_address *address;
+	struct conf_monitored_subnet *monitored;
+	struct conf_pev *pev;
+	struct conf_policy *policy;
 	struct conf_package_node node[CONF_NODES_MAX];
-	struct conf_service service[CONF_SERVICES_MAX];
-	struct conf_package_address address[CONF_PKG_ADDRESSES_MAX];
-	struct conf_monitored_subnet monitored[CONF_PKG_SUBNETS_MAX];
-	struct conf_pev pev[CONF_PEVS_MAX];
-	struct conf_policy policy[CONF_PKG_POLICIES_MAX];
 	struct conf_package_placement placement;
 	struct conf_place place;
+};
+
+/* Calls DO(NAME, the most entries of one package) for each list in struct conf_lists. */
+#define CONF_LISTS_EACH(DO) \
+	DO(service, CONF_SERVICES_MAX) \
+	DO(address, CONF_PKG_ADDRESSES_MAX) \
+	DO(monitored, CONF_PKG_SUBNETS_MAX) \
+	DO(pev, CONF_PEVS_MAX) \
+	DO(policy, CONF_PKG_POLICIES_MAX)
+/* The installed packages, and the files that replace all of them. */
+#define CONF_LISTS_PACKAGES	(2 * (CONF_PACKAGES_MAX + 1))
+
+/*
+ * The lists of all packages, one package after the other. Most packages have short ones, and each
+ * page that a configuration touches costs more time than the decoding of its content.
+ */
+struct conf_lists {
+	struct conf_service service[CONF_LISTS_PACKAGES * CONF_SERVICES_MAX];
+	struct conf_package_address address[CONF_LISTS_PACKAGES * CONF_PKG_ADDRESSES_MAX];
+	struct conf_monitored_subnet monitored[CONF_LISTS_PACKAGES * CONF_PKG_SUBNETS_MAX];
+	struct conf_pev pev[CONF_LISTS_PACKAGES * CONF_PEVS_MAX];
+	struct conf_policy policy[CONF_LISTS_PACKAGES * CONF_PKG_POLICIES_MAX];
 };
 
 /**
@@ -383,8 +409,12 @@ struct conf {
 	bool item_full;		/* the same */
 	u32 pool_used;
 	u32 item_used;
+	struct {
+		u32 service, address, monitored, pev, policy;
+	} lists_used;
 	struct conf_item item[2 * CONF_ITEMS_MAX];	/* as the pool: see CONF_POOL_SIZE */
 	char pool[CONF_POOL_SIZE];
+	struct conf_lists lists;
 };
 
 #define CONF_FILES_MAX		(CONF_PACKAGES_MAX + 2)
@@ -392,7 +422,7 @@ struct conf {
 /* Empty configuration. Its values are what missing records mean: see conf_default.h. */
 void conf_init(struct conf *conf);
 
-/* As an assignment, but without the megabytes that are not in use. */
+/* Use this instead of an assignment, whose packages would point into @from. */
 void conf_copy(struct conf *to, const struct conf *from);
 
 /* The text behind a reference, "" for 0. Valid while @conf is. */

@@ -33,10 +33,6 @@ struct conf_binary_head {
  */
 int conf_encode(const struct conf *conf, void *buf, size_t size);
 
-/* The same for the records of one package. They do not depend on the other packages. */
-int conf_encode_package(const struct conf *conf, const struct conf_package *package, void *buf,
-			size_t size);
-
 /**
  * conf_decode - read a binary configuration, any bytes
  * Everything is checked again: lengths, ranges, cross references. On failure

@@ -55,10 +55,19 @@ u32 conf_outline_definition(const struct conf *conf, const struct conf_package *
 bool conf_outline_next(struct conf_outline outline, u32 *at, struct conf_part *part);
 /* What the package file calls a claim. */
 const char *conf_part_name(const struct conf_part *part);
+/* A package that belongs to no configuration, and so has its own lists. */
+struct conf_unpacked {
+	struct conf_package package;
+	struct conf_service service[CONF_SERVICES_MAX];
+	struct conf_package_address address[CONF_PKG_ADDRESSES_MAX];
+	struct conf_monitored_subnet monitored[CONF_PKG_SUBNETS_MAX];
+};
+
 /* The package's name; "" if the outline is damaged. */
 const char *conf_outline_name(struct conf_outline outline);
-/* Fills in name, fail-fast, services, addresses and monitored subnets; the rest is zero. */
-void conf_outline_unpack(struct conf_outline outline, struct conf_package *package);
+/* Return: a package in @room with name, fail-fast, services, addresses and monitored subnets. */
+const struct conf_package *conf_outline_unpack(struct conf_outline outline,
+					       struct conf_unpacked *room);
 /* Its monitored subnets, as a mask over those that @conf still has. */
 u32 conf_outline_monitored(struct conf_outline outline, const struct conf *conf);
 /* As conf_resource_next(), with *@at 0 at first. */

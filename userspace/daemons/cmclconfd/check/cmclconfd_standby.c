@@ -21,8 +21,6 @@
 #include <semaphore.h>
 #include <stdlib.h>
 #include <sys/resource.h>
-#include <bytes/bytes_sum.h>
-#include <conf/conf_binary.h>
 #include <conf/conf_item.h>
 #include <log/spool.h>
 #include <status/reports.h>
@@ -221,16 +219,13 @@ static json_t *files_to_watch(const struct standby *standby, const struct conf_p
 	return files;
 }
 
-/* Makes @plan due if the definition of its package has changed. Return: @plan. */
+/* Makes @plan due if the definition of its package or of the cluster has changed. Return: @plan. */
 static json_t *plan_update(const struct standby *standby, const struct conf_package *package,
 			   json_t *plan)
 {
-	static u8 data[CONF_BINARY_MAX];
-	int length = conf_encode_package(standby->conf, package, data, sizeof(data));
-	json_int_t definition = (json_int_t)bytes_fnv64(0, data, length < 0 ? 0 : (size_t)length);
+	json_int_t definition = (json_int_t)package->stored_sum;
 
-	if (length > 0 && definition == base_json_int(plan, "definition") &&
-	    !base_json_flag(plan, "failed"))
+	if (definition == base_json_int(plan, "definition") && !base_json_flag(plan, "failed"))
 		return plan;
 	json_object_del(plan, "due_ns");
 	json_object_update_new(plan, utf8_pack(

@@ -253,6 +253,11 @@ static int range_fit(void *start, void *unused, void *end)
 
 int cmcld_config_fit(struct conf *conf)
 {
+#define LIST_FIT(name, most) \
+	if (range_fit(conf->lists.name, conf->lists.name + conf->lists_used.name, \
+		      END_OF(conf->lists.name))) \
+		return -ENOMEM;
+	CONF_LISTS_EACH(LIST_FIT)
 	return range_fit(conf, conf->package + conf->package_count, END_OF(conf->package)) ?:
 	       range_fit(END_OF(conf->package), conf->item + conf->item_used, END_OF(conf->item)) ?:
 	       range_fit(END_OF(conf->item), conf->pool + conf->pool_used, END_OF(conf->pool)) ?:

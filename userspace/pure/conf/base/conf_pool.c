@@ -35,6 +35,7 @@ void conf_init(struct conf *conf)
 	conf->pool_full = false;
 	conf->item_used = 0;
 	conf->item_full = false;
+	memset(&conf->lists_used, 0, sizeof(conf->lists_used));
 }
 
 static void range_copy(struct conf *to, const struct conf *from, const void *start, const void *end)
@@ -43,16 +44,42 @@ static void range_copy(struct conf *to, const struct conf *from, const void *sta
 	       (size_t)((const char *)end - (const char *)start));
 }
 
+void conf_sums_forget(struct conf *conf)
+{
+	for (u16 i = 0; i < conf->package_count; i++)
+		conf->package[i].stored_sum = 0;
+}
+
 void conf_copy(struct conf *to, const struct conf *from)
 {
 	range_copy(to, from, from, from->package + from->package_count);
 	range_copy(to, from, from->package + CONF_PACKAGES_MAX + 1, from->item + from->item_used);
 	range_copy(to, from, from->pool, from->pool + from->pool_used);
+#define LIST_COPY(name, most) \
+	range_copy(to, from, from->lists.name, from->lists.name + from->lists_used.name); \
+	for (u16 i = 0; i < from->package_count; i++) \
+		to->package[i].name = to->lists.name + (from->package[i].name - from->lists.name);
+	CONF_LISTS_EACH(LIST_COPY)
+	conf_sums_forget(to);
 }
 
-void conf_package_init(struct conf_package *package)
+/* Return: where a list of up to @most entries begins. Without room it overlaps earlier ones. */
+static u32 list_begin(struct conf *conf, u32 *used, u32 most)
+{
+	if (*used > (CONF_LISTS_PACKAGES - 1) * most) {
+		conf->item_full = true;
+		*used = (CONF_LISTS_PACKAGES - 1) * most;
+	}
+	return *used;
+}
+
+void conf_package_init(struct conf *conf, struct conf_package *package)
 {
 	memset(package, 0, sizeof(*package));
+#define LIST_BEGIN(name, most) \
+	package->name = conf->lists.name + list_begin(conf, &conf->lists_used.name, most);
+	CONF_LISTS_EACH(LIST_BEGIN)
+	package->item_first = (u16)conf->item_used;
 	package->auto_run = true;
 	package->recovery_policy = CONF_RECOVERY_ABSENT;
 	package->fail_fast_limit = CONF_FAIL_FAST_LIMIT;

@@ -12,8 +12,11 @@ conf_text_t conf_pool_add(struct conf *conf, const char *text, size_t length);
 /* A cluster with every default, without a name. */
 void conf_cluster_init(struct conf_cluster *cluster);
 
-/* A package with every default, without a name. */
-void conf_package_init(struct conf_package *package);
+/* A package with every default, without a name. Its lists may grow until the next call. */
+void conf_package_init(struct conf *conf, struct conf_package *package);
+
+/* Sets the stored_sum of each package to 0. */
+void conf_sums_forget(struct conf *conf);
 
 /* Renew conf->by_name. */
 void conf_names_index(struct conf *conf);

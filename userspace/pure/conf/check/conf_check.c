@@ -360,10 +360,9 @@ static void check_ids(struct check *check)
 	}
 }
 
-int conf_check(struct conf *conf, struct conf_report *report)
+void conf_check_content(struct conf *conf, struct conf_report *report)
 {
 	struct check check = { conf, report };
-	u32 before = report->errors;
 
 	sort_nodes(&conf->cluster);
 	conf_names_index(conf);
@@ -386,6 +385,14 @@ int conf_check(struct conf *conf, struct conf_report *report)
 	conf_check_sites(conf, report);
 	conf_check_unique(conf, report);
 	conf_resources_check(conf, report);
+}
+
+int conf_check(struct conf *conf, struct conf_report *report)
+{
+	u32 before = report->errors;
+
+	conf_sums_forget(conf);
+	conf_check_content(conf, report);
 	conf_check_size(conf, report);
 	return report->errors == before ? 0 : -EINVAL;
 }

@@ -29,6 +29,8 @@ void conf_relation_tapes(const struct conf *conf, const struct conf_places *plac
 void conf_relation_access(const struct conf *conf, const struct conf_package *package,
 			  const struct conf_places *places, struct conf_report *report);
 
+/* All of conf_check() but conf_check_size(). */
+void conf_check_content(struct conf *conf, struct conf_report *report);
 /* Parts of conf_check(): the packages against the cluster. */
 void conf_check_packages(struct conf *conf, struct conf_report *report);
 /* Addresses, names and priorities that only one may have. */

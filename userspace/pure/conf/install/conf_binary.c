@@ -140,14 +140,6 @@ int conf_encode(const struct conf *conf, void *buf, size_t size)
 	return (int)writer.used;
 }
 
-int conf_encode_package(const struct conf *conf, const struct conf_package *package, void *buf,
-			size_t size)
-{
-	struct writer writer = { buf, size, 0 };
-
-	return conf_walk_package(conf, package, write_record, &writer) ?: (int)writer.used;
-}
-
 /* ---- size ---- */
 
 struct size {
@@ -346,8 +338,11 @@ static int read_record(struct conf_cursor *cursor, u16 tag, const u8 *at, size_t
 static int read_body(struct conf *conf, const u8 *at, size_t length)
 {
 	struct conf_cursor cursor = conf_cursor_start(conf);
+	u64 cluster_sum = BYTES_FNV64_BASIS;
 
 	while (length) {
+		struct conf_package *package;
+		u64 *sum;
 		u16 tag;
 		size_t size;
 
@@ -358,6 +353,9 @@ static int read_body(struct conf *conf, const u8 *at, size_t length)
 		if (length - RECORD_HEAD < size ||
 		    read_record(&cursor, tag, at + RECORD_HEAD, size))
 			return -EINVAL;
+		package = cursor.at[CONF_SCOPE_PACKAGE];
+		sum = package ? &package->stored_sum : &cluster_sum;
+		*sum = bytes_fnv64(*sum ?: cluster_sum, at, RECORD_HEAD + size);
 		at += RECORD_HEAD + size;
 		length -= RECORD_HEAD + size;
 	}
@@ -365,7 +363,7 @@ static int read_body(struct conf *conf, const u8 *at, size_t length)
 }
 
 /* What a file's reader checks line by line or at its end. */
-static int check_whole(struct conf *conf)
+static int check_whole(struct conf *conf, size_t length)
 {
 	static const struct conf_places unknown;
 	struct conf_report report;
@@ -384,7 +382,11 @@ static int check_whole(struct conf *conf)
 			return -EINVAL;
 		conf_relation_package(conf, package, &unknown, &report);
 	}
-	conf_check(conf, &report);
+	conf_check_content(conf, &report);
+	/* The exact size needs a walk, which takes as long as the reading. */
+	if (length > CONF_BINARY_MAX / 2 || conf->pool_used > CONF_TEXTS_MAX / 2 ||
+	    conf->item_used > CONF_ITEMS_MAX / 2)
+		conf_check_size(conf, &report);
 	return report.errors ? -EINVAL : 0;
 }
 
@@ -402,7 +404,7 @@ int conf_decode(struct conf *conf, const void *buf, size_t length, const char **
 	conf->checksum = head.checksum;
 	if (read_body(conf, (const u8 *)buf + HEAD_SIZE, length - HEAD_SIZE))
 		err = fail(reason, "a record in it is damaged or unknown");
-	else if (check_whole(conf))
+	else if (check_whole(conf, length))
 		err = fail(reason, "its content does not pass the checks of cmcheckconf");
 	if (err)
 		conf_init(conf);

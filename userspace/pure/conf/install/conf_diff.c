@@ -286,9 +286,20 @@ static void load_package(struct file *file, const struct conf *conf, const char 
 		conf_walk_package(conf, package, collect, file);
 }
 
+static u64 stored_sum(const struct conf *conf, const char *name)
+{
+	const struct conf_package *package = conf_package_by_name(conf, name);
+
+	return package ? package->stored_sum : 0;
+}
+
 static bool compare_file(struct diff *diff, const struct conf *old, const struct conf *new,
 			 const char *package)
 {
+	u64 sum = package ? stored_sum(old, package) : 0;
+
+	if (sum && sum == stored_sum(new, package))
+		return false;
 	diff->package = package;
 	if (package) {
 		load_package(&diff->old, old, package);

@@ -276,13 +276,19 @@ static void part_unpack(const struct conf_part *part, struct conf_package *p)
 	}
 }
 
-void conf_outline_unpack(struct conf_outline outline, struct conf_package *package)
+const struct conf_package *conf_outline_unpack(struct conf_outline outline,
+					       struct conf_unpacked *room)
 {
+	struct conf_package *package = &room->package;
 	struct conf_part part;
 
-	memset(package, 0, sizeof(*package));
+	memset(room, 0, sizeof(*room));
+	package->service = room->service;
+	package->address = room->address;
+	package->monitored = room->monitored;
 	for (u32 at = 0; conf_outline_next(outline, &at, &part); )
 		part_unpack(&part, package);
+	return package;
 }
 
 u32 conf_outline_monitored(struct conf_outline outline, const struct conf *conf)

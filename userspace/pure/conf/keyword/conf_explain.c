@@ -14,13 +14,15 @@ const char *conf_keyword_shown(const struct conf_keyword *keyword)
 
 static const void *defaults_of(const struct conf_keyword *keyword, const struct conf *empty)
 {
+	static const struct conf_service service;
+
 	switch (keyword->scope) {
 	case CONF_SCOPE_CLUSTER:
 		return &empty->cluster;
 	case CONF_SCOPE_PACKAGE:
 		return empty->package;
 	case CONF_SCOPE_SERVICE:
-		return empty->package->service;
+		return &service;
 	default:
 		return NULL;
 	}
@@ -167,7 +169,7 @@ void conf_explain_entry(size_t index, struct conf *scratch, char *buf, size_t si
 
 	core_assert(keyword);
 	conf_init(scratch);
-	conf_package_init(scratch->package);
+	conf_package_init(scratch, scratch->package);
 	conf_out_text(&out, conf_keyword_shown(keyword));
 	conf_out_text(&out, files[type]);
 	explain_with_default(keyword, scratch, "   ", &out);
@@ -210,7 +212,7 @@ int conf_explain_file(const char *kind, struct conf *scratch, char *buf, size_t 
 	if (!table)
 		return -EINVAL;
 	conf_init(scratch);
-	conf_package_init(scratch->package);
+	conf_package_init(scratch, scratch->package);
 	for (size_t i = 0; i < count; i++)
 		if (!(table[i].flags & CONF_HIDDEN))
 			entry_print(&table[i], scratch, &out);

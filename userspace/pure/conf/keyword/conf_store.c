@@ -21,8 +21,7 @@ void conf_cursor_package(struct conf_cursor *cursor, u16 index)
 	struct conf_package *package = &cursor->conf->package[index];
 
 	core_assert(index <= CONF_PACKAGES_MAX);
-	conf_package_init(package);
-	package->item_first = (u16)cursor->conf->item_used;
+	conf_package_init(cursor->conf, package);
 	cursor->at[CONF_SCOPE_PACKAGE] = package;
 	cursor->partial = false;
 	cursor->at[CONF_SCOPE_SERVICE] = NULL;
@@ -255,6 +254,7 @@ static int add_service(struct conf_cursor *cursor, const struct conf_value *valu
 			return -EEXIST;
 	if (package->service_count == CONF_SERVICES_MAX)
 		return -ENOSPC;
+	cursor->conf->lists_used.service++;
 	service = &package->service[package->service_count++];
 	memset(service, 0, sizeof(*service));
 	service->place = place;
@@ -280,6 +280,7 @@ static int add_ip_address(struct conf_cursor *cursor, const struct conf_value *v
 			return -EEXIST;
 	if (package->address_count == CONF_PKG_ADDRESSES_MAX)
 		return -ENOSPC;
+	cursor->conf->lists_used.address++;
 	package->address[package->address_count++] = (struct conf_package_address){
 		.subnet = cursor->ip_subnet,
 		.address = value->address,
@@ -289,17 +290,20 @@ static int add_ip_address(struct conf_cursor *cursor, const struct conf_value *v
 	return 0;
 }
 
-static int add_monitored(struct conf_package *package, const struct conf_value *value,
-			 bool partial, struct conf_place place)
+static int add_monitored(struct conf_cursor *cursor, const struct conf_value *value,
+			 struct conf_place place)
 {
+	struct conf_package *package = cursor->at[CONF_SCOPE_PACKAGE];
+
 	for (u8 i = 0; i < package->monitored_count; i++)
 		if (conf_address_same(&package->monitored[i].subnet, &value->address))
 			return -EEXIST;
 	if (package->monitored_count == CONF_PKG_SUBNETS_MAX)
 		return -ENOSPC;
+	cursor->conf->lists_used.monitored++;
 	package->monitored[package->monitored_count++] = (struct conf_monitored_subnet){
 		.subnet = value->address,
-		.partial = partial,
+		.partial = cursor->partial,
 		.subnet_index = CONF_NO_SUBNET,
 		.place = place,
 	};
@@ -323,6 +327,7 @@ static int add_pev(struct conf *conf, struct conf_package *package,
 			*c |= 0x20;
 	pev->value = conf_pool_add(conf, value->text, value->length);
 	package->pev_count++;
+	conf->lists_used.pev++;
 	return 0;
 }
 
@@ -359,6 +364,7 @@ static int add_policy(struct conf_cursor *cursor, const struct conf_value *value
 	if (cluster ? conf->cluster.policy_count == CONF_POLICIES_MAX :
 		      package->policy_count == CONF_PKG_POLICIES_MAX)
 		return -ENOSPC;
+	conf->lists_used.policy += !cluster;
 	policy = cluster ? &conf->cluster.policy[conf->cluster.policy_count++] :
 		 &package->policy[package->policy_count++];
 	*policy = (struct conf_policy){
@@ -411,7 +417,7 @@ static int add_to_list(struct conf_cursor *cursor, const struct conf_keyword *ke
 	case CONF_TAG_IP_ADDRESS:
 		return add_ip_address(cursor, value, place);
 	case CONF_TAG_MONITORED:
-		return add_monitored(package, value, cursor->partial, place);
+		return add_monitored(cursor, value, place);
 	case CONF_TAG_MONITORED_ACCESS:
 		if (package->monitored_count)
 			package->monitored[package->monitored_count - 1].partial = value->number;

@@ -271,7 +271,7 @@ int conf_template_print(const struct conf_template *template, struct conf *scrat
 	struct conf_package *package = scratch->package;
 
 	conf_init(scratch);
-	conf_package_init(package);
+	conf_package_init(scratch, package);
 	CONF_SAY(package->name, template->name ? template->name : "");
 	package->type = template->type;
 	package->node_fail_fast = template->type == CONF_SYSTEM_MULTI_NODE;

@@ -420,13 +420,11 @@ static json_t *package_whole_json(const struct cmcld_snapshot *snapshot, u16 i)
 {
 	struct conf_outline outline = cmcld_json_run_outline(snapshot, i);
 	const struct conf_package *run = &snapshot->conf->package[i];
-	struct conf_package former;
+	struct conf_unpacked former;
 	json_t *package;
 
-	if (outline.size) {
-		conf_outline_unpack(outline, &former);
-		run = &former;
-	}
+	if (outline.size)
+		run = conf_outline_unpack(outline, &former);
 	package = package_json(snapshot, i, run);
 	if (outline.size)
 		cmcld_json_run(package, outline, snapshot->package[i].state == PKG_RUNNING);

@@ -19,7 +19,7 @@ struct cmcld_clients {
 	struct cmcld_tickle *thread;
 	bool changed, warned;
 	struct cmcld_tickle_plan plan;
-	struct conf_package run;
+	struct conf_unpacked run;
 };
 
 static void address_add(struct cmcld_clients *clients, const struct conf_address *address,
@@ -54,10 +54,8 @@ static void package_add(struct cmcld *cmcld, u16 index, const u64 *bit)
 	for (u16 i = 0; i < package->node_count; i++)
 		nodes |= bit[package->node[i].id];
 	run = cmcld_runs_outline(cmcld, index);
-	if (run.size) {
-		conf_outline_unpack(run, &cmcld->clients->run);
-		package = &cmcld->clients->run;
-	}
+	if (run.size)
+		package = conf_outline_unpack(run, &cmcld->clients->run);
 	for (u8 i = 0; i < package->address_count; i++)
 		if (conf_subnet_applies(cmcld->conf, package, &package->address[i].subnet, self))
 			address_add(cmcld->clients, &package->address[i].address, nodes);

@@ -96,9 +96,12 @@ static void waiting_look(struct cmcld *cmcld, u16 package, u64 now_ns)
 	char text[CMCLD_REPLY_TEXT_MAX];
 
 	if (turn == PKG_AMEND_ACTIVE) {
+		const struct conf_package *own = &cmcld->conf->package[package];
+
 		base_str_print(text, sizeof(text), "service %s is active on %s outside the "
 			       "cluster; stop it there",
-			       cmcld->conf->package[package].service[active.other].name,
+			       active.other < own->service_count ? own->service[active.other].name :
+			       "?",
 			       cmcld_node_name(cmcld, active.node));
 		why = text;
 	} else if (!why && turn == PKG_AMEND_GO && !cmcld_member_any_waiting(cmcld, now_ns)) {

@@ -36,7 +36,7 @@ struct cmcld_runs {
 	bool recalled, unsaved, unjudged;
 	u32 sent;
 	struct cmcld_book own, others;
-	struct conf_package former;
+	struct conf_unpacked former;
 	struct conf_claims claims;
 	u8 room[2][CONF_OUTLINE_MAX];
 	u8 own_bytes[OWN_BYTES];
@@ -211,8 +211,8 @@ void cmcld_runs_before(struct cmcld *cmcld, const struct pkg_event *event)
 
 		if (!outline.size)
 			continue;
-		conf_outline_unpack(outline, &runs->former);
-		pkg_run_recall(cmcld_pkg_library(cmcld), found->package, found->run, &runs->former);
+		pkg_run_recall(cmcld_pkg_library(cmcld), found->package, found->run,
+			       conf_outline_unpack(outline, &runs->former));
 	}
 }
 
@@ -276,11 +276,11 @@ const struct cmcld_book *cmcld_runs_own(const struct cmcld *cmcld)
 const char *cmcld_runs_service(const struct cmcld *cmcld, u16 package, u16 service)
 {
 	struct conf_outline outline = cmcld_runs_outline(cmcld, package);
+	const struct conf_package *run = &cmcld->conf->package[package];
 
-	if (!outline.size)
-		return cmcld->conf->package[package].service[service].name;
-	conf_outline_unpack(outline, &cmcld->runs->former);
-	return cmcld->runs->former.service[service].name;
+	if (outline.size)
+		run = conf_outline_unpack(outline, &cmcld->runs->former);
+	return service < run->service_count ? run->service[service].name : "";
 }
 
 /* Return: false while the file is behind, or the result of its write is still to come. */
