@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Package a needs b on the same node, and that node is unfit for a. Neither has a priority. */
 #include <pkg/pkg_ready.h>
+#include <pkg/pkg_yield.h>
 
 #include "pkg_story.h"
 
@@ -112,6 +113,57 @@ static void a_predecessor_that_fails_there_comes_back(void **state)
 	assert_int_equal(w.node[1].halts[B], 1);
 }
 
+static bool leaving_helps(u16 node)
+{
+	wait_ms(LATER_MS);
+	return pkg_yield_helps(w.node[node].pkg, A, PKG_YIELD_LACKS);
+}
+
+/* Node 1 is the coordinator. */
+static void a_lost_subnet_is_reported_only_if_another_node_takes_the_package(void **state)
+{
+	for (u16 owner = 1, other = 2; other; owner++, other--) {
+		pair_begin(2, "ab");
+		nodes_set(A, owner == 1 ? "12" : "21");
+		nodes_set(B, owner == 1 ? "12" : "21");
+		world_form();
+		for (u16 package = A; package <= B; package++) {
+			assert_true(leaving_helps(owner));
+			need(other, package, PKG_NEED_RESOURCE, false);
+			assert_false(leaving_helps(owner));
+			pkg_ready_set(w.node[other].pkg, package, false);
+			need(other, package, PKG_NEED_RESOURCE, true);
+			assert_false(leaving_helps(owner));
+			pkg_ready_set(w.node[other].pkg, package, true);
+			wake(other);
+		}
+		assert_true(leaving_helps(owner));
+		assert_false(pkg_yield_helps(w.node[owner].pkg, A, PKG_YIELD_FAILS));
+		assert_int_equal(w.node[owner].halts[A] + w.node[owner].halts[B], 0);
+		subnet(owner, A, false);
+		wait_ms(LATER_MS);
+		assert_places(owner == 1 ? "2 2" : "1 1");
+	}
+}
+
+static void only_a_reset_takes_a_higher_priority_along(void **state)
+{
+	for (int i = 0; i < 4; i++) {
+		const bool fail_fast = i % 2;
+		const u16 owner = (u16)(1 + i / 2);
+
+		pair_begin(2, "ab");
+		nodes_set(B, owner == 1 ? "12" : "21");
+		conf->package[B].priority = 10;
+		conf->package[A].node_fail_fast = fail_fast;
+		world_form();
+		assert_int_equal(leaving_helps(owner), fail_fast);
+		need(3 - owner, A, PKG_NEED_RESOURCE, false);
+		assert_false(leaving_helps(owner));
+		assert_places(owner == 1 ? "1 1" : "2 2");
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -122,6 +174,8 @@ int main(void)
 		cmocka_unit_test(a_higher_priority_is_not_moved),
 		cmocka_unit_test(another_successor_must_be_able_to_follow),
 		cmocka_unit_test(a_predecessor_that_fails_there_comes_back),
+		cmocka_unit_test(a_lost_subnet_is_reported_only_if_another_node_takes_the_package),
+		cmocka_unit_test(only_a_reset_takes_a_higher_priority_along),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -229,7 +229,7 @@ static void a_late_restart_waits_for_a_ready_node(void **state)
 		with_restart_timeout();
 		need(other, 0, PKG_NEED_SUBNET, false);	/* which sends it to the owner */
 		world_run(2000 * MS);
-		assert_false(pkg_yield_helps(w.node[owner].pkg, 0, false));
+		assert_false(pkg_yield_helps(w.node[owner].pkg, 0, PKG_YIELD_FAILS));
 		pkg_ready_set(w.node[other].pkg, 0, false);
 		need(other, 0, PKG_NEED_SUBNET, true);
 		restart_begins(owner);
@@ -256,12 +256,12 @@ static void it_yields_only_if_dependencies_allow(void **state)
 		app->placement.dependency[0].location = CONF_SAME_NODE;
 		world_form();
 		world_run(2000 * MS);
-		assert_int_equal(pkg_yield_helps(w.node[1].pkg, 1, false), priority);
-		assert_true(pkg_yield_helps(w.node[1].pkg, 0, true));
+		assert_int_equal(pkg_yield_helps(w.node[1].pkg, 1, PKG_YIELD_FAILS), priority);
+		assert_true(pkg_yield_helps(w.node[1].pkg, 0, PKG_YIELD_WORKS));
 		need(2, 1, PKG_NEED_RESOURCE, false);
 		world_run(100 * MS);
-		assert_false(pkg_yield_helps(w.node[1].pkg, 0, true));
-		assert_true(pkg_yield_helps(w.node[1].pkg, 0, false));
+		assert_false(pkg_yield_helps(w.node[1].pkg, 0, PKG_YIELD_WORKS));
+		assert_true(pkg_yield_helps(w.node[1].pkg, 0, PKG_YIELD_FAILS));
 	}
 }
 

@@ -5,13 +5,18 @@
 
 #include "pkg.h"
 
+enum pkg_yield {
+	PKG_YIELD_FAILS,	/* the package is at fault */
+	PKG_YIELD_LACKS,	/* this node would report PKG_NEED_SUBNET as unmet */
+	PKG_YIELD_WORKS,	/* it still serves here, so its successors must find a node, too */
+};
+
 /**
- * pkg_yield_helps - would a node that is ready take @package, if it failed here now?
- * @works: it still serves here, so its successors must find a node, too
+ * pkg_yield_helps - would a node that is ready take @package, if it left this one now?
  *
  * Any member may ask.  Each call makes a plan.
  */
-bool pkg_yield_helps(struct pkg *pkg, u16 package, bool works);
+bool pkg_yield_helps(struct pkg *pkg, u16 package, enum pkg_yield why);
 
 /* Could the primary @package go to @node, other packages aside?  Any member may ask. */
 bool pkg_yield_may_promote(struct pkg *pkg, u16 package, u16 node);

@@ -108,7 +108,7 @@ static bool restart_must_succeed(struct pkg *pkg, const struct pkg_settings *set
 	if (!settings->local.rules.restart_ms[service])
 		return false;
 	return settings->multi ? !settings->system && serves_elsewhere(pkg, settings) :
-	       pkg_yield_helps(pkg, (u16)(settings - pkg->settings), false);
+	       pkg_yield_helps(pkg, (u16)(settings - pkg->settings), PKG_YIELD_FAILS);
 }
 
 static bool may_restart(struct pkg *pkg, const struct pkg_settings *settings, u16 service,

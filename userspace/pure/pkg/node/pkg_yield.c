@@ -50,27 +50,50 @@ static void plan_after_failure(struct pkg *pkg, struct pkg_slot *slot)
 	const struct pkg_record real = *record;
 
 	pkg_record_failed(record, &(struct pkg_report){ .why = PKG_WHY_SERVICE });
-	pkg_node_status_own(pkg);
 	pkg->shared.planning = !pkg_is_coordinator(pkg);
 	pkg_plan_make(pkg);
 	pkg->shared.planning = false;
 	*record = real;
 }
 
-bool pkg_yield_helps(struct pkg *pkg, u16 package, bool works)
+/* Peers leave an unfit node with the package when all is calm, and a reset takes all along. */
+static void plan_after_lack(struct pkg *pkg, const struct pkg_settings *settings)
+{
+	struct core_member *self = &pkg->view.member[pkg_node_position(pkg, pkg->self)];
+	struct pkg_node_status *status = &pkg->node[pkg->self];
+	const struct pkg_node_status real = *status;
+	const u64 incarnation = self->incarnation, stirred_ns = pkg->stirred_ns;
+
+	pkg_bit_set(status->unfit, settings->slot, true);
+	pkg->stirred_ns = 0;
+	if (settings->local.rules.node_fail_fast) {
+		status->incarnation = ++self->incarnation;
+		status->leaving = true;
+	}
+	plan_after_failure(pkg, &pkg->slot[settings->slot]);
+	self->incarnation = incarnation;
+	pkg->stirred_ns = stirred_ns;
+	*status = real;
+}
+
+bool pkg_yield_helps(struct pkg *pkg, u16 package, enum pkg_yield why)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
 	bool helps = true;
 
-	if (settings->multi || settings->slot == PKG_NOBODY ||
+	if (settings->multi || settings->slot == PKG_NOBODY || !pkg_node_member(pkg, pkg->self) ||
 	    pkg_slot_latest(&pkg->slot[settings->slot])->owner != pkg->self)
 		return false;
-	plan_after_failure(pkg, &pkg->slot[settings->slot]);
+	pkg_node_status_own(pkg);
+	if (why == PKG_YIELD_LACKS)
+		plan_after_lack(pkg, settings);
+	else
+		plan_after_failure(pkg, &pkg->slot[settings->slot]);
 	for (u16 i = 0; i < pkg->settings_count && helps; i++) {
 		const struct pkg_goal *goal = &pkg->plan.goal[i];
 
 		if (i == package || goal->why == PKG_WHY_DRAGGED ||
-		    (works && goal->why == PKG_WHY_DEPENDENCY))
+		    (why == PKG_YIELD_WORKS && goal->why == PKG_WHY_DEPENDENCY))
 			helps = goal->at & ~goal->unready && !goal->unsure;
 	}
 	/* Requests read the coordinator's last plan. */
@@ -122,7 +145,7 @@ static bool awaits_target(struct pkg *pkg, u16 package)
 		better = true;
 		target |= pkg_yield_may_promote(pkg, package, node);
 	}
-	return better && !(target && pkg_yield_helps(pkg, package, false));
+	return better && !(target && pkg_yield_helps(pkg, package, PKG_YIELD_FAILS));
 }
 
 void pkg_yield_settle(struct pkg *pkg, u16 package)

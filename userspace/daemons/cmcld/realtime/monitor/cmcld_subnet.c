@@ -80,68 +80,74 @@ static bool is_last_resort(struct cmcld *cmcld, u16 index, const struct pkg_stat
 	return own->accepted;
 }
 
-/* A package without a default route still serves its subnet, so it leaves only for another node. */
-static bool needs_route(struct cmcld *cmcld, u16 index, const struct pkg_status *status, u64 now_ns)
-{
-	if (cmcld->conf->package[index].type != CONF_FAILOVER ||
-	    is_last_resort(cmcld, index, status, now_ns))
-		return false;
-	return status->node != cmcld->self || cmcld->subnets->unmet[index] ||
-	       pkg_yield_helps(cmcld_pkg_library(cmcld), index, true);
-}
-
-/*
- * Without a primary no replica would ever get its score back. So it stays or starts here, even
- * without the subnet, until the node @id can take it.
- */
-static bool is_target(struct cmcld *cmcld, u16 index, u16 id, bool running)
+/* Without a primary no replica gets its score back, so only one that may be promoted counts. */
+static bool is_candidate(struct cmcld *cmcld, u16 index, const struct pkg_status *status, u16 id)
 {
 	struct pkg *pkg = cmcld_pkg_library(cmcld);
 
-	if (!conf_replicas_of(cmcld->conf, &cmcld->conf->package[index]))
-		return true;
-	return pkg_yield_may_promote(pkg, index, id) &&
-	       (!running || pkg_yield_helps(pkg, index, false));
+	if (status->disabled[(id - 1) / 8] >> (id - 1) % 8 & 1 || pkg_in_standby(pkg, id))
+		return false;
+	return !conf_replicas_of(cmcld->conf, &cmcld->conf->package[index]) ||
+	       pkg_yield_may_promote(pkg, index, id);
 }
 
+/* @node: it has the @subnets, or the default route for them */
+struct better {
+	enum lack lack;
+	u32 subnets;
+	u16 node;
+};
+
+/* The worst that this node lacks, and another node of the package has. */
+static struct better better_find(struct cmcld *cmcld, u16 index, const struct pkg_status *status,
+				 u32 monitored, bool running, u64 now_ns)
+{
+	const struct conf_package *package = &cmcld->conf->package[index];
+	const struct lan_cluster *lan = &cmcld->subnets->lan;
+	struct better best = { };
+
+	for (u16 i = 0; i < package->node_count && best.lack != LACKS_SUBNET; i++) {
+		u16 id = package->node[i].id;
+		u32 gain = lan_cluster_better(lan, now_ns, id, monitored, running);
+		enum lack lack = gain & ~lan_cluster_state(lan, cmcld->self)->up ? LACKS_SUBNET :
+				 gain ? LACKS_ROUTE : LACKS_NOTHING;
+
+		if (lack > best.lack && is_candidate(cmcld, index, status, id))
+			best = (struct better){ lack, gain, id };
+	}
+	return best;
+}
+
+/*
+ * A running package may still have other clients, and needs no start when the network returns. So
+ * it leaves only if the placement has another node for it.
+ */
 static enum lack lacks(struct cmcld *cmcld, u16 index, u64 now_ns)
 {
 	const struct conf_package *package = &cmcld->conf->package[index];
-	const struct cmcld_subnets *subnets = cmcld->subnets;
 	struct conf_outline run = cmcld_runs_outline(cmcld, index);
-	u32 gain, monitored = run.size ? conf_outline_monitored(run, cmcld->conf) :
-			      conf_monitored_subnets(package);
-	bool failover = package->type == CONF_FAILOVER, here, stays = false;
-	const struct lan_state *own = lan_cluster_state(&subnets->lan, cmcld->self);
-	u32 lost = monitored & lan_cluster_lacking(&subnets->lan);
+	u32 monitored = run.size ? conf_outline_monitored(run, cmcld->conf) :
+			conf_monitored_subnets(package);
+	bool failover = package->type == CONF_FAILOVER, running;
 	struct pkg_status status;
+	struct better better;
 
-	if (!lost)
+	if (!(monitored & lan_cluster_lacking(&cmcld->subnets->lan)))
 		return LACKS_NOTHING;
 	cmcld_pkg_status(cmcld, index, &status);
-	here = status.node == cmcld->self;
-	/* It would be halted, and started nowhere. */
-	if (failover && here && !status.auto_run)
+	running = status.node == cmcld->self && !cmcld->subnets->unmet[index];
+	better = better_find(cmcld, index, &status, monitored, running, now_ns);
+	if (better.lack == LACKS_ROUTE &&
+	    (!failover || is_last_resort(cmcld, index, &status, now_ns)))
 		return LACKS_NOTHING;
-	for (u16 i = 0; i < package->node_count; i++) {
-		u16 id = package->node[i].id;
-
-		if (status.disabled[(id - 1) / 8] >> (id - 1) % 8 & 1 ||
-		    pkg_in_standby(cmcld_pkg_library(cmcld), id))
-			continue;
-		gain = lan_cluster_better(&subnets->lan, now_ns, id, monitored,
-					  here && !subnets->unmet[index]);
-		if (!gain || !is_target(cmcld, index, id, here && !subnets->unmet[index]))
-			continue;
-		if (!(gain & ~own->up) && (stays || !needs_route(cmcld, index, &status, now_ns))) {
-			stays = true;
-			continue;
-		}
-		if (here && !subnets->unmet[index])
-			cmcld_subnet_log_package(cmcld, package->name, gain, id);
-		return gain & ~own->up ? LACKS_SUBNET : LACKS_ROUTE;
-	}
-	return LACKS_NOTHING;
+	if (!better.lack || !running)
+		return better.lack;
+	if (failover && !pkg_yield_helps(cmcld_pkg_library(cmcld), index,
+					 better.lack == LACKS_ROUTE ? PKG_YIELD_WORKS :
+								      PKG_YIELD_LACKS))
+		return LACKS_NOTHING;
+	cmcld_subnet_log_package(cmcld, package->name, better.subnets, better.node);
+	return better.lack;
 }
 
 static void lack_tell(struct cmcld *cmcld, u16 index, enum lack lack)
