@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Which sender of alerts gives up its role when it stores its book.  This node is n1. */
+/* Which sender of alerts gives up its role when it stores its book.  The nodes are n1 and n2. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <setjmp.h>
@@ -10,6 +10,7 @@
 
 /* What each node answers, by its name. */
 static json_t *states;
+static unsigned int stored;
 
 void clconfd_alert_announce(enum clconfd_duty duty, bool member)
 {
@@ -25,6 +26,8 @@ int clconfd_call_read(struct clconfd_call *call, const json_t *node)
 void clconfd_call_run(const struct clconfd *daemon, struct clconfd_call *call)
 {
 	call->result = json_incref(json_object_get(states, call->node));
+	call->error = call->result ? 0 : ETIMEDOUT;
+	stored += call->result && !strcmp(call->op, "alert-put");
 }
 
 void clconfd_call_run_all(const struct clconfd *daemon, struct clconfd_call *calls,
@@ -74,11 +77,69 @@ static void a_sender_outside_yields_to_a_new_cluster(void **state)
 	assert_false(stays_sender(false, true, false));
 }
 
+/* @self and the other node have both become senders, and have composed a message meanwhile. */
+static void split_end(struct clconfd_sender *sender, struct clconfd *daemon, const char *self)
+{
+	*daemon = (struct clconfd){ .options.node = self };
+	*sender = (struct clconfd_sender){
+		.daemon = daemon, .status = json_pack("{s:{s:s}}", "cluster", "status", "up"),
+		.peers = json_pack("{s:s, s:s}", "n1", "n1", "n2", "n2"),
+		.nodes = json_pack("[s, s]", "n1", "n2"), .ready = true,
+		.book = json_pack("{s:[{s:{}}]}", "outbox", ALERT_MAIL),
+	};
+	states = json_pack("{s:{s:b}}", self, "sender", true);
+	clconfd_sender_share(sender);
+	assert_non_null(sender->book);
+	json_decref(states);
+	states = json_pack("{s:{s:b}, s:{s:b}}", "n1", "sender", true, "n2", "sender", true);
+	stored = 0;
+}
+
+static void split_free(struct clconfd_sender *sender)
+{
+	clconfd_sender_resign(sender);
+	json_decref(sender->status);
+	json_decref(sender->peers);
+	json_decref(sender->nodes);
+	json_decref(sender->missed);
+	json_decref(states);
+}
+
+static void the_second_sender_yields_before_it_delivers_or_stores(void **state)
+{
+	struct clconfd_sender sender;
+	static struct clconfd daemon;
+
+	split_end(&sender, &daemon, "n2");
+	clconfd_sender_share(&sender);
+	assert_null(sender.book);
+	assert_int_equal(stored, 0);
+	split_free(&sender);
+}
+
+static void the_first_sender_stores_until_the_second_has_yielded(void **state)
+{
+	struct clconfd_sender sender;
+	static struct clconfd daemon;
+
+	split_end(&sender, &daemon, "n1");
+	clconfd_sender_share(&sender);
+	json_object_clear(json_object_get(states, "n2"));
+	clconfd_sender_share(&sender);
+	assert_int_equal(stored, 4);
+	clconfd_sender_share(&sender);
+	assert_int_equal(stored, 4);
+	assert_non_null(sender.book);
+	split_free(&sender);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_first_of_two_equal_senders_stays),
 		cmocka_unit_test(a_sender_outside_yields_to_a_new_cluster),
+		cmocka_unit_test(the_second_sender_yields_before_it_delivers_or_stores),
+		cmocka_unit_test(the_first_sender_stores_until_the_second_has_yielded),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

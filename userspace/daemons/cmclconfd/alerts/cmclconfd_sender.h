@@ -22,7 +22,8 @@ struct clconfd_flight;
  * @leader: the sender that this node knows of; it is asked again at @elect_ns
  * @ready: by the last look, this node may be the sender
  * @book: NULL unless this node is the sender; @shared: as the other nodes have got it
- * @missed: the nodes that did not confirm @shared; they get it again at @again_ns
+ * @missed: the nodes that did not confirm @shared; they get it again at @again_ns, and before each
+ *	delivery
  * @flights: deliveries under way; each posts @wake when it ends
  */
 struct clconfd_sender {

@@ -162,12 +162,31 @@ static bool is_superseded(const struct clconfd_sender *sender, json_t *answers)
 	       first_with(answers, "member");
 }
 
-/* This node is always asked, because the order of the answers decides between two senders. */
+static bool follows_sender(const struct clconfd_sender *sender, json_t *answers)
+{
+	const char *first = first_with(answers, "sender");
+
+	return first && !is_self(sender, first) &&
+	       json_object_get(answers, sender->daemon->options.node);
+}
+
+/* Another sender may still replace the book with its own. */
+static bool has_stored(const struct clconfd_sender *sender, const json_t *answers, const char *node)
+{
+	const json_t *answer = json_object_get(answers, node);
+
+	return answer && (is_self(sender, node) || !base_json_flag(answer, "sender"));
+}
+
+/*
+ * After a split, the sender that yields must store nothing: the next one would inherit its outbox.
+ * This node is always asked, because the order of the answers decides between two senders.
+ */
 static void put(struct clconfd_sender *sender, const json_t *wanted)
 {
 	json_auto_t *args = utf8_pack("{s:O}", "book", sender->shared);
-	json_auto_t *nodes = json_array(), *answers = NULL;
-	const char *first;
+	json_auto_t *nodes = json_array(), *reached = json_array(), *states = NULL, *answers = NULL;
+	const char *name;
 	json_t *node;
 	size_t at;
 
@@ -175,18 +194,32 @@ static void put(struct clconfd_sender *sender, const json_t *wanted)
 		if (base_json_has(wanted, json_string_value(node)) ||
 		    is_self(sender, json_string_value(node)))
 			json_array_append(nodes, node);
-	answers = clconfd_sender_ask(sender, nodes, "alert-put", args);
+	states = clconfd_sender_ask(sender, nodes, "alert-state", NULL);
+	if (follows_sender(sender, states))
+		return clconfd_sender_resign(sender);
+	json_object_foreach(states, name, node)
+		json_array_append_new(reached, utf8_string(name));
+	answers = clconfd_sender_ask(sender, reached, "alert-put", args);
 	json_decref(sender->missed);
 	sender->missed = json_array();
 	json_array_foreach(nodes, at, node)
-		if (!json_object_get(answers, json_string_value(node)))
+		if (!has_stored(sender, answers, json_string_value(node)))
 			json_array_append(sender->missed, node);
 	sender->again_ns = base_clock_ns() + AGAIN_NS;
-	first = first_with(answers, "sender");
-	if (is_superseded(sender, answers) ||
-	    (first && !is_self(sender, first) &&
-	     json_object_get(answers, sender->daemon->options.node)))
+	if (is_superseded(sender, answers))
 		clconfd_sender_resign(sender);
+}
+
+static bool has_delivery_due(const json_t *book)
+{
+	const json_t *entry;
+	size_t at;
+
+	json_array_foreach(json_object_get(book, "outbox"), at, entry)
+		if (alert_outbox_is_due(entry, ALERT_MAIL, time(NULL)) ||
+		    alert_outbox_is_due(entry, ALERT_COMMAND, time(NULL)))
+			return true;
+	return false;
 }
 
 void clconfd_sender_share(struct clconfd_sender *sender)
@@ -200,7 +233,9 @@ void clconfd_sender_share(struct clconfd_sender *sender)
 	if (epoch > base_json_int(book, "epoch"))
 		json_object_set_new(book, "epoch", json_integer(epoch));
 	if (json_equal(book, sender->shared)) {
-		if (json_array_size(sender->missed) && base_clock_ns() >= sender->again_ns)
+		/* A node that was out of reach may be telling the same. */
+		if (json_array_size(sender->missed) &&
+		    (base_clock_ns() >= sender->again_ns || has_delivery_due(book)))
 			put(sender, sender->missed);
 		return;
 	}
