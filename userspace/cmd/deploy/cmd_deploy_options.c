@@ -26,7 +26,7 @@ static const struct cmd_help help = {
 	"first token. If only that fails, the cluster runs and the exit status is 0.\n"
 	"On a terminal it finally offers to run cmdrill --fence for each fence device.\n\n"
 	"--replace prepares a freshly installed machine that has the name and the addresses of\n"
-	"a dead node in the same way, and runs cmrunnode. Run it on another node.\n\n"
+	"a dead node in the same way, and runs cmsync and cmrunnode. Run it on another node.\n\n"
 	"--restore prepares the hosts that a saved configuration names, and gives them its\n"
 	"scripts and packages. The result is a new cluster, which is not started.\n\n"
 	"  -n NODE   a node, or NODE=ADDRESS if its name does not resolve; once for each\n"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmdeploycl: from installed machines to a running cluster. */
 #include "cmd.h"
+#include "cmd_cluster.h"
 #include "cmd_conf_files.h"
 #include "cmd_conf_load.h"
 #include "cmd_conf_save.h"
@@ -14,6 +15,7 @@
 
 #include <netdb.h>
 #include <stdlib.h>
+#include <base/base_json.h>
 #include <base/base_key.h>
 #include <base/base_option.h>
 #include <base/child.h>
@@ -21,6 +23,7 @@
 
 #define CLUSTER_FILE	CMD_ETC "/deployed.ascii"
 #define SCRIPTS_MAX	(32 << 20)
+#define PING_NS		(30 * BASE_NS_PER_S)
 
 static void add_name(struct deploy *deploy, const struct cmd_host *host)
 {
@@ -341,6 +344,14 @@ static int hosts_fill(struct deploy *deploy, const struct conf *conf)
 	return scripts_gather(deploy, conf);
 }
 
+/* A machine that has been a member may have newer files than this one. */
+static bool is_blank(const char *node)
+{
+	json_auto_t *state = cluster_answer(node, "cmclconfd", "ping", NULL, PING_NS);
+
+	return state && !base_json_int(state, "generation");
+}
+
 /* Prepares one machine, configures it if it is new, and lets it join. */
 static int node_join(struct deploy *deploy, const struct conf *conf)
 {
@@ -362,7 +373,7 @@ static int node_join(struct deploy *deploy, const struct conf *conf)
 	code = on_all(deploy, "preparing", deploy_node_prepare, NULL);
 	if (!code && !deploy->replace)
 		code = deploy_node_enter(deploy->hosts.node, deploy->site);
-	if (!code && !deploy->replace && run(copy))
+	if (!code && (!deploy->replace || is_blank(name)) && run(copy))
 		cmd_error("warning: %s lacks files; run tocsin copy on a node that has them", name);
 	if (code || run(start))
 		return cmd_error("%s is not a member; correct the cause, and repeat the command",

@@ -287,8 +287,8 @@ static int sync_all(struct sync *sync, char **given, const json_t *packages)
 	    ((!*given || json_array_size(packages)) && packages_add(sync, packages)))
 		return CMD_FAILED;
 	if (!json_object_size(sync->paths))
-		cmd_error("found no script or sync_path to copy or compare; name other files, such "
-			  "as a unit, by their paths");
+		cmd_error("found no script, unit in /etc or sync_path to copy or compare; name "
+			  "other files by their paths");
 	if (sync->mode != SYNC_FORGET)
 		sync_linked_add(sync->remote.conf, sync->paths);
 	sync->remote.self->chosen = false;

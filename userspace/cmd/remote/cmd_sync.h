@@ -18,7 +18,7 @@ enum sync_mode {
 int sync_main(int argc, char **argv, enum sync_mode mode, const struct cmd_help *help);
 
 /**
- * sync_scripts_add - find the administrator's scripts that a package runs, and its sync_path
+ * sync_scripts_add - find the administrator's scripts and units of a package, and its sync_path
  * @paths: an object; a key for each path in hexadecimal, whose value has a bit for each node that
  *	needs it, by its index in the configuration
  */

@@ -8,6 +8,7 @@
 #include <unistd.h>
 #include <base/base_space.h>
 #include <conf/conf_item.h>
+#include <installed/installed_unit.h>
 
 const char *sync_storage_owner(const struct conf *conf, const char *path)
 {
@@ -85,6 +86,16 @@ static void command_add(const struct finder *finder, const char *command)
 		script_add(finder, path);
 }
 
+/* A mask is no file. It is meant for this node, and would keep the others from the package. */
+static bool unit_file_add(const void *finder, const char *path)
+{
+	struct stat st;
+
+	if (!stat(path, &st) && S_ISREG(st.st_mode))
+		script_add(finder, path);
+	return true;
+}
+
 /* @top: the directory that is walked */
 struct linked {
 	const struct finder *finder;
@@ -143,6 +154,8 @@ void sync_scripts_add(const struct conf *conf, const struct conf_package *packag
 			script_add(&finder, conf_text(conf, item->value));
 		if (!strcmp(conf_item_keyword(item), "service_probe"))
 			command_add(&finder, conf_text(conf, item->value));
+		if (!strcmp(conf_item_keyword(item), "service_unit"))
+			installed_unit_walk(conf_text(conf, item->value), unit_file_add, &finder);
 		if (!strcmp(conf_item_keyword(item), "sync_path"))
 			named_add(&finder, conf_text(conf, item->value));
 		if (strcmp(conf_item_keyword(item), "module_name"))

@@ -7,9 +7,9 @@ static const struct cmd_help help = {
 	.text =
 	"Copies files and directories of this node to the same place on the other nodes, where\n"
 	"cmcompare finds them missing or different, and names each. It deletes nothing. Without\n"
-	"FILE it takes the packages' scripts and sync_path. The nodes go on comparing each FILE.\n"
-	"A file is replaced in one step, when its copy is complete. The cluster need not run.\n"
-	"Only root may use it.\n\n"
+	"FILE it takes the packages' scripts, units in /etc and sync_path. The nodes go on\n"
+	"comparing each FILE. A file is replaced in one step, when its copy is complete. The\n"
+	"cluster need not run. Only root may use it.\n\n"
 	"Owner and group are matched by name. ACLs, extended attributes and hard links are not\n"
 	"copied. A directory may have 20000 files; mount points, and the files that identify a\n"
 	"node, are left out.\n\n"

@@ -298,9 +298,9 @@ const struct cmd_verb cmd_verbs[] = {
 	  " -n -p ", verb_copy, .help = {
 	.usage = "[-tv] [-n NODE]... [PACKAGE|FILE]...",
 	.text =
-	"Copies the scripts and sync_path of packages (default: all), or files and directories,\n"
-	"to the same place on the other nodes. It deletes nothing. It calls cmsync, and takes its\n"
-	"other options, too.\n"
+	"Copies the scripts, units in /etc and sync_path of packages (default: all), or files and\n"
+	"directories, to the same place on the other nodes. It deletes nothing. It calls cmsync,\n"
+	"and takes its other options, too.\n"
 	"\n"
 	"  -n NODE  only to this node; may be repeated\n"
 	"  -t       only say what would be copied\n"
@@ -359,8 +359,8 @@ const struct cmd_verb cmd_verbs[] = {
 	"it on a member, while all nodes answer. Packages with node_name * may then run there.\n"
 	"After a failure or an interruption it can be repeated. It calls cmdeploycl --add.\n"
 	"\n"
-	"A node that is configured keeps its settings and gets no files. So a freshly installed\n"
-	"machine with the name and the addresses of a dead node replaces that node.\n"
+	"A freshly installed machine with the name and the addresses of a dead node replaces that\n"
+	"node, with its settings. A machine that has a configuration already keeps its files.\n"
 	"If a new node's networks are not recognised, enter it with tocsin edit, and repeat this.\n"
 	"\n"
 	"  -L DEVICE    its name for the lock LUN; default: that of the first node\n"

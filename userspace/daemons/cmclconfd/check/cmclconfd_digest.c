@@ -5,18 +5,16 @@
 #include "cmclconfd_verify.h"
 
 #include <dirent.h>
-#include <fnmatch.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <assist/assist_path.h>
 #include <conf/conf_item.h>
 #include <conf/conf_module.h>
+#include <installed/installed_unit.h>
 
 /* What is larger is no script. */
 #define SCRIPT_MAX	(1024 * 1024)
 #define DIGEST_HEX	16
-/* The administrator's units. Those below /usr belong to the package manager. */
-#define OWN_UNITS	"/etc/systemd/system"
 
 /* @paths: by path, true if the package also starts without the file */
 struct listing {
@@ -34,10 +32,9 @@ static bool path_add(const struct listing *listing, const char *path, bool optio
 	return true;
 }
 
-static void directory_add(const struct listing *listing, const char *directory,
-			  const char *pattern, bool optional)
+static void directory_add(const struct listing *listing, const char *directory)
 {
-	DIR *stream = path_add(listing, directory, optional) ? opendir(directory) : NULL;
+	DIR *stream = path_add(listing, directory, false) ? opendir(directory) : NULL;
 	char path[BASE_PATH_MAX];
 	struct dirent *entry;
 
@@ -45,33 +42,15 @@ static void directory_add(const struct listing *listing, const char *directory,
 		return;
 	while ((entry = readdir(stream))) {
 		base_str_print(path, sizeof(path), "%s/%s", directory, entry->d_name);
-		if (!fnmatch(pattern, entry->d_name, FNM_PERIOD))
-			path_add(listing, path, optional);
+		if (*entry->d_name != '.')
+			path_add(listing, path, false);
 	}
 	closedir(stream);
 }
 
-static void unit_files_add(const struct listing *listing, const char *unit)
+static bool unit_file_add(const void *listing, const char *path)
 {
-	char path[BASE_PATH_MAX];
-
-	base_str_print(path, sizeof(path), OWN_UNITS "/%s", unit);
-	path_add(listing, path, true);
-	base_str_print(path, sizeof(path), OWN_UNITS "/%s.d", unit);
-	directory_add(listing, path, "*.conf", true);
-}
-
-/* The instance NAME@INSTANCE.TYPE also has the files of its template NAME@.TYPE. */
-static void unit_add(const struct listing *listing, const char *unit)
-{
-	const char *at = strchr(unit, '@'), *type = strrchr(unit, '.');
-	char template[CONF_TEXT_MAX];
-
-	unit_files_add(listing, unit);
-	if (!at || !type)
-		return;
-	base_str_print(template, sizeof(template), "%.*s@%s", (int)(at - unit), unit, type);
-	unit_files_add(listing, template);
+	return path_add(listing, path, true);
 }
 
 static json_t *paths_list(const struct clconfd *daemon, const struct conf *conf,
@@ -91,10 +70,10 @@ static json_t *paths_list(const struct clconfd *daemon, const struct conf *conf,
 	while ((item = conf_item_next(conf, package, item, "module_name"))) {
 		base_str_print(module, sizeof(module), CONF_MODULE_DIR_OWN "/%s",
 			       conf_text(conf, item->value));
-		directory_add(&listing, module, "*", false);
+		directory_add(&listing, module);
 	}
 	while ((item = conf_item_next(conf, package, item, "service_unit")))
-		unit_add(&listing, conf_text(conf, item->value));
+		installed_unit_walk(conf_text(conf, item->value), unit_file_add, &listing);
 	return listing.paths;
 }
 
