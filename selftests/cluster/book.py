@@ -108,6 +108,10 @@ class Book:
         given = set(re.findall(r"[\w-]+", command))
         if given & {"--undo", "--restore"}:
             return dict.fromkeys(self.versions, EARLIER)
+        if nodes := re.search(r"cmdeploycl --(add|retire)(?! -t)([^;&|]*)", command):
+            leaving = nodes[2].split() * (nodes[1] == "retire")
+            return {name: UNKNOWN for name in self.versions
+                    if name == CLUSTER or any(self.has_had(name, node) for node in leaving)}
         if match and given & {"--set", "--unset", "--edit"}:
             return self._edited(command, given)
         words = shlex.split(match.group(2)) if match else []

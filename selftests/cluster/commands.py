@@ -101,9 +101,12 @@ ONLINE = ("cmapplyconf [-t] --now [PACKAGE]", "cmapplyconf -f --now -P PACKAGE.p
 VOUCHING = ("cmapplyconf --powered-off NODE", "cmruncl --powered-off NODE")
 # Given by fenced.py.
 FENCE_DRILL = "cmdrill [-f|-t] [--json] --fence NODE [--outlet]"
-# Given by the plays administration/life-with-verbs and nodes-come-and-go.
-LIFE = ("tocsin {deploy|add|retire|make|apply|undo|save|delete|reload|maintain|copy|patch}",
-        "cmdeploycl [-f] [--site east] {--add NODE|--retire NODE}")
+# Given by verbs.py: beside other commands, and when the operator changes his list of nodes.
+HARMLESS = ("tocsin reload PACKAGE", "tocsin copy [-t|-v] [-n NODE] [PACKAGE]",
+            "tocsin save checkout", "tocsin make [-f] spare [--unit u1] [spare.conf]")
+ADD, RETIRE = "tocsin add [-t] NODE", "tocsin retire {-f|-f|-f|-t} NODE"
+# The verbs add and retire stand for these.
+BY_VERBS = ("cmdeploycl [-f] [--site east] {--add NODE|--retire NODE}",)
 CHANGE_NOTHING = (
     "cmquerycl cmmakepkg cmmigratepkg cmcheckconf cmgetconf cmversion cmgetresource cmeval "
     "stquerycl stcheckconf cmviewcl cmwhy cmreadlog cmcrash cmresserviced cmcompare "
@@ -112,13 +115,17 @@ ON_NODE = r"(?!node)(\w[\w-]*) (node\d)$"
 # What the judge takes a verb of tocsin for.
 MEANINGS = {
     "start --cluster": "cmruncl", "stop --cluster": "cmhaltcl", "delete --cluster": "cmdeleteconf",
-    "delete -f (?=\\w)": "cmdeleteconf -f -p ", "undo --list": "cmgetconf --history",
+    "delete": "cmdeleteconf", "undo --list": "cmgetconf --history", "save": "cmgetconf --save",
     "undo --no-restart": "cmapplyconf --undo", "undo": "cmapplyconf --restart --undo",
-    "apply": "cmapplyconf --restart", "patch": "cmdo --rolling",
+    "apply --no-restart": "cmapplyconf", "apply(?=[^;&|]* --now)": "cmapplyconf",
+    "apply": "cmapplyconf --restart", "patch -t": "cmdo --rolling --preview",
+    "patch(?= --(continue|status|abort))": "cmdo", "patch": "cmdo --rolling",
     r"make(?= \w)": "cmmakepkg -n", "make": "cmmakepkg", "copy": "cmsync",
+    "deploy": "cmdeploycl", "add": "cmdeploycl --add", "retire -t": "cmdeploycl -t --retire",
     "retire": "cmhaltnode; cmapplyconf; cmkeygen -r; cmdeploycl --retire",
     r"move( -v)? m2\b": r"cmmovepkg\1 p4", rf"move {ON_NODE}": r"cmmovepkg -n \2 \1",
-    "maintain --end": "cmmodpkg -m off", "maintain": "cmmodpkg -m on",
+    "maintain( -v)? --end": r"cmmodpkg\1 -m off", f"maintain {ON_NODE}": r"cmmodpkg -m on -n \2 \1",
+    "maintain( -v)?": r"cmmodpkg\1 -m on",
     r"start --enable (\w[\w-]*)((?: node\d)+)$":
         lambda call: f"cmmodpkg -e{call[2].replace(' ', ' -n ')} {call[1]}",
     "start --enable": "cmmodpkg -e",
@@ -127,7 +134,10 @@ MEANINGS = {
     r"start(?= node\d$)": "cmrunnode", r"stop(?=( -f)? node\d$)": "cmhaltnode",
     "start": "cmrunpkg", "stop": "cmhaltpkg", "restart": "cmrestartpkg", "move": "cmmovepkg",
     "standby": "cmhaltnode --standby", "edit": "cmapplyconf --restart --edit", "drill": "cmdrill"}
-PACKAGE_FILE = r"(?<= )(?<! -[CP] )(-|\S+\.(conf|pkg))(?!\S)"
+# The option that the command needs before such an operand of the verb.
+OPERANDS = (("apply", r"-|\S+\.(conf|pkg)", "-P"), ("apply", r"\S+\.ascii", "-C"),
+            ("apply", "saved", "--restore"), ("delete", r"\w[\w-]*", "-p"),
+            ("copy", r"[pm]\d", "-p"))
 FLAG = r"(?<![\w-])--?[A-Za-z][a-z-]*"
 
 
@@ -141,17 +151,20 @@ def expand(form, rng, names):
 
 def meaning(text):
     """The same line with commands in the place of verbs."""
-    text = re.sub(r"\btocsin apply [^;&|]*",
-                  lambda call: re.sub(PACKAGE_FILE, r"-P \1", call[0]), text)
+    for verb, operand, option in OPERANDS:
+        for call in re.findall(rf"\btocsin {verb} ([^;&|]*)", text):
+            words = re.sub(rf"(?<!\S)(?<!-[cCpP] )({operand})(?!\S)", rf"{option} \1", call)
+            text = text.replace(f"tocsin {verb} {call}", f"tocsin {verb} {words}", 1)
     for verb, command in MEANINGS.items():
         text = re.sub(rf"\btocsin {verb}", command, text)
     return text
 
 
-def unknown(sbin):
-    """The commands and flags of these programs that the operator never gives."""
+def unknown(sbin, translated):
+    """The commands and flags of these programs that the operator never gives.
+    translated: the verbs that he gives in the place of commands."""
     known = {}
-    for form in [*sum(FORMS.values(), ()), *ONLINE, *VOUCHING, FENCE_DRILL, *LIFE]:
+    for form in [*sum(FORMS.values(), ()), *ONLINE, *VOUCHING, FENCE_DRILL, *BY_VERBS]:
         name, _, rest = form.rpartition("; ")[2].partition(" ")
         known.setdefault(name, set()).update(re.findall(FLAG, rest))
     missing = []
@@ -164,7 +177,7 @@ def unknown(sbin):
         flags = set(re.findall(FLAG, " ".join(rows))) - known.get(name, set())
         missing += [f"{name} {flag}" for flag in sorted(flags)] if name in known else [name]
     verbs = subprocess.check_output([sbin / "tocsin", "help"], text=True).split("\n\n")[2]
-    given = {word for form in sum(FORMS.values(), LIFE) if "tocsin " in form
-             for word in re.findall(r"\w+", form)}
+    given = {word for form in sum(FORMS.values(), (*HARMLESS, ADD, RETIRE, *translated))
+             if "tocsin " in form for word in re.findall(r"\w+", form)}
     return missing + [f"tocsin {verb}" for verb in re.findall(r"^  (\w+)", verbs, re.M)
                       if verb not in given]

@@ -1,15 +1,19 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The judge's rules on made-up histories: each finds what it should, and nothing else."""
+import random
+import re
 import types
 
 import advice
 import book
+import commands
 import dbjudge
 import downs
 import expect
 import leaks
 import ledger
 import survivors
+import verbs
 
 
 def _overlaps(*lines):
@@ -224,6 +228,24 @@ def test_advice():
     assert not advice.advises_itself("cmhaltpkg p1", "then cmhaltpkg p1 to try again")
 
 
+def test_verbs():
+    """the judge takes each verb of the operator for the command that it has replaced"""
+    rng, used = random.Random(1), set()
+    names = {"NODE": lambda: "node1", "PACKAGE": lambda: "p1", "OWN_ADDRESS": str, "GROUP": str}
+    others = ("cmdeleteconf -f [-p p5 -p p6]",
+              "cmapplyconf -f [--restart] -C cluster.ascii -P p1.pkg [--powered-off node2]",
+              "cmmakepkg -n p1 --command 'app p1-a' | sed s/a/b/ | cmapplyconf -f -P -")
+    for form in sum(commands.FORMS.values(), (*commands.ONLINE, *others)) * 50:
+        command = commands.expand(form, rng, names)
+        verb = verbs.translated(command)
+        before, after = commands.meaning(command), commands.meaning(verb)
+        assert sorted(re.findall(r"[^ ;]+", after)) == sorted(re.findall(r"[^ ;]+", before)), verb
+        assert after == before or "cmmodpkg" not in before, verb
+        assert book.Book().changes(after, {}) == book.Book().changes(before, {}), verb
+        used |= {one for one in verbs.VERBS if one in verb}
+    assert used == set(verbs.VERBS)
+
+
 def test_refused():
     """a refusal has the expected reason, and is no crash"""
     step = expect.COMMAND.fullmatch("refused /in /srv/ use/ node1# ls /a/ b")
@@ -270,4 +292,4 @@ def test_leaks():
 
 TESTS = (test_runs_twice, test_node_down, test_recoveries, test_switch, test_late_purge,
          test_power_off, test_all_off, test_none_serves, test_book, test_advice, test_refused,
-         test_duty, test_leaks)
+         test_duty, test_leaks, test_verbs)

@@ -26,6 +26,7 @@ import night
 import player
 import repair
 import tiers
+import verbs
 import world
 
 
@@ -61,6 +62,8 @@ def _seeded(play, job):
         operator = drills.with_silences(operator)
     if fences:
         operator = fenced.equip(operator)
+    if seed > 100 and not play.world.release:
+        operator = verbs.equip(operator)
     return itertools.chain(hearing.with_questions(operator(play, seed).steps()),
                            ["secrets"] * (not play.world.release))
 
