@@ -7,7 +7,8 @@ static const struct cmd_help help = {
 	.text =
 	"Compares files and directories of this node with those of the other nodes: content,\n"
 	"mode, owner and group. It prints each difference, and changes nothing. Without\n"
-	"FILE it takes the packages' scripts, units in /etc and sync_path. Only root may use it.\n\n"
+	"FILE it takes the packages' scripts, units in /etc and sync_path.\n"
+	"Only root may use it.\n\n"
 	"  -n NODE     only with this node; may be repeated\n"
 	"  -p PACKAGE  the files of this package; may be repeated\n"
 	"  -v          also name what is the same, or left out\n\n"
