@@ -50,8 +50,8 @@ class Verbs:
         super().__init__(player, seed)
         self.wording = random.Random(f"verbs {seed}")
 
-    def _prefers_verb(self):
-        return self.wording.random() < 0.5
+    def _prefers_verb(self, share=0.5):
+        return self.wording.random() < share
 
     def steps(self):
         for step in super().steps():
@@ -66,7 +66,8 @@ class Verbs:
     def _apply(self, changed, before, options=""):
         """Nodes come and go by a verb first.  The files then make the book exact again."""
         here = self._here()
-        text = "-C" in options and self._prefers_verb() and self.world.ask(here, "cmgetconf")
+        # Few seeds change their nodes at all.
+        text = "-C" in options and self._prefers_verb(0.8) and self.world.ask(here, "cmgetconf")
         for node in sorted({*book.content(text)["node_name"]} ^ {*self.nodes}) if text else ():
             form = commands.ADD if node in self.nodes else commands.RETIRE
             yield from super()._give(self._fill(form.replace("NODE", node)), here)
