@@ -453,6 +453,12 @@ def no_replica_ready(cluster):
                                   ("n3", "replica", None))]))
 
 
+@case(YES)
+def package_stranded(cluster):
+    web(cluster, "n1", monitored_subnets=[{"name": "192.0.2.0"}])
+    cluster.nodes[0]["subnets"] = [{"name": "192.0.2.0", "status": "down"}]
+
+
 @case(STUCK)
 def primary_stranded(cluster):
     no_replica_ready(cluster)

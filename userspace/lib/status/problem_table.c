@@ -375,6 +375,12 @@ const struct problem_row problem_table[] = {
 	  "/var/log/tocsin/{part}.log on the nodes of the replicas.", "tocsin status -v {part}",
 	  "Replicas run on other nodes, but their agent allows the promotion of none: they may "
 	  "lack data that the primary has acknowledged." },
+	{ "package_stranded", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, 0,
+	  "{object} runs on {node}, where {part} is down",
+	  "Repair {part} on {node}. With AUTO_RUN the package moves as soon as another node can "
+	  "run it.", "tocsin status -v {object}",
+	  "The package lacks a monitored subnet or a generic resource, so clients may not reach "
+	  "it." },
 	{ "primary_stranded", PROBLEM_CRITICAL, "package", TAKEOVER_NONE, 0,
 	  "{object} stays on {node}, where {part} is down, because no other node can take over",
 	  "Repair {part} on {node}. With AUTO_RUN the package moves as soon as a replica can take "
