@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Clusters for which the answer to "May one more node fail?" depends on more than one problem."""
-from problem_cases import DOUBT, NO, STUCK, node_halted, quorum_server_down, standby_not_ready, web
+from package_cases import standby_not_ready
+from problem_cases import DOUBT, NO, STUCK, node_halted, quorum_server_down, web
 
 
 def only_standby_not_ready(cluster):

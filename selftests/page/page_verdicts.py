@@ -8,7 +8,7 @@ import subprocess
 import sys
 
 from combined_cases import COMBINED
-from problem_cases import CASES, SURVIVAL
+from package_cases import CASES, SURVIVAL
 from stage import Skip
 from world import CMOMD, OUT, TOP, free_port
 
