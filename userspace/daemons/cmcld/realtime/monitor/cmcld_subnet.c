@@ -22,6 +22,10 @@
 
 /* Reports of many nodes are judged together. */
 #define GATHER_NS	(10 * BASE_NS_PER_MS)
+/* So much longer than a trial plan took, the next one waits. */
+#define TRIAL_PAUSE	4
+/* The most that it waits for the record of the package that was reported before. */
+#define RECORD_NS	BASE_NS_PER_S
 
 enum lack { LACKS_NOTHING, LACKS_ROUTE, LACKS_SUBNET };
 
@@ -34,6 +38,19 @@ struct homeless {
 	u64 since_ns;
 	u32 name;
 	bool accepted;
+};
+
+/**
+ * struct trials - the running packages take turns to ask the placement
+ * @next: those below this index have had their turn in this round
+ * @due_ns: the earliest time of the next trial
+ * @reported: the package that the last trial has let go, which is awaited until @awaited_ns
+ * @left: a package still waits for its turn
+ */
+struct trials {
+	u16 next, reported;
+	u64 due_ns, awaited_ns;
+	bool left;
 };
 
 /**
@@ -52,6 +69,7 @@ struct cmcld_subnets {
 	u16 unmet_count;
 	enum lack unmet[CONF_PACKAGES_MAX];
 	struct homeless homeless[CONF_PACKAGES_MAX];
+	struct trials trials;
 	bool renumbered;
 	struct lan_plan plan, sent;
 	struct lan_cluster lan;
@@ -118,6 +136,44 @@ static struct better better_find(struct cmcld *cmcld, u16 index, const struct pk
 	return best;
 }
 
+/* Until its record shows the failure, a plan reserves no room for that package on another node. */
+static bool awaits_record(struct cmcld *cmcld, const struct trials *trials, u64 now_ns)
+{
+	struct pkg_status status;
+
+	if (now_ns >= trials->awaited_ns || trials->reported >= cmcld->conf->package_count)
+		return false;
+	cmcld_pkg_status(cmcld, trials->reported, &status);
+	return status.state == PKG_RUNNING && status.node == cmcld->self;
+}
+
+/*
+ * Would another node take this package? False also until its turn has come: a plan for many
+ * packages takes milliseconds, and this thread renews the lease, so a pass makes only one.
+ */
+static bool leaving_helps(struct cmcld *cmcld, u16 index, enum lack lack, u64 now_ns)
+{
+	struct trials *trials = &cmcld->subnets->trials;
+	u64 begin_ns, end_ns;
+	bool helps;
+
+	if (index < trials->next || trials->left)
+		return false;
+	trials->left = now_ns < trials->due_ns || awaits_record(cmcld, trials, now_ns);
+	if (trials->left)
+		return false;
+	begin_ns = base_clock_ns();
+	helps = pkg_yield_helps(cmcld_pkg_library(cmcld), index,
+				lack == LACKS_ROUTE ? PKG_YIELD_WORKS : PKG_YIELD_LACKS);
+	end_ns = base_clock_ns();
+	*trials = (struct trials){
+		.next = index + 1, .due_ns = end_ns + TRIAL_PAUSE * (end_ns - begin_ns),
+		.reported = index,
+		.awaited_ns = helps && lack == LACKS_SUBNET ? end_ns + RECORD_NS : 0,
+	};
+	return helps;
+}
+
 /*
  * A running package may still have other clients, and needs no start when the network returns. So
  * it leaves only if the placement has another node for it.
@@ -142,9 +198,7 @@ static enum lack lacks(struct cmcld *cmcld, u16 index, u64 now_ns)
 		return LACKS_NOTHING;
 	if (!better.lack || !running)
 		return better.lack;
-	if (failover && !pkg_yield_helps(cmcld_pkg_library(cmcld), index,
-					 better.lack == LACKS_ROUTE ? PKG_YIELD_WORKS :
-								      PKG_YIELD_LACKS))
+	if (failover && !leaving_helps(cmcld, index, better.lack, now_ns))
 		return LACKS_NOTHING;
 	cmcld_subnet_log_package(cmcld, package->name, better.subnets, better.node);
 	return better.lack;
@@ -157,6 +211,8 @@ static void lack_tell(struct cmcld *cmcld, u16 index, enum lack lack)
 		.package = index, .need = PKG_NEED_SUBNET, .met = lack != LACKS_SUBNET } });
 }
 
+static void soon(struct cmcld *cmcld);
+
 static void packages_judge(struct cmcld *cmcld, u64 now_ns)
 {
 	struct cmcld_subnets *subnets = cmcld->subnets;
@@ -164,11 +220,14 @@ static void packages_judge(struct cmcld *cmcld, u64 now_ns)
 	bool all = subnets->renumbered && subnets->unmet_count;
 
 	subnets->renumbered = false;
-	if (!subnets->unmet_count && !lan_cluster_lacking(&subnets->lan))
+	if (!subnets->unmet_count && !lan_cluster_lacking(&subnets->lan)) {
+		subnets->trials.next = 0;
 		return;
+	}
 	if (all)
 		memset(subnets->unmet, 0, sizeof(subnets->unmet));
 	subnets->unmet_count = 0;
+	subnets->trials.left = false;
 	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
 		enum lack unmet = lacks(cmcld, i, now_ns);
 
@@ -178,6 +237,10 @@ static void packages_judge(struct cmcld *cmcld, u64 now_ns)
 		subnets->unmet[i] = unmet;
 		lack_tell(cmcld, i, unmet);
 	}
+	if (subnets->trials.left)
+		soon(cmcld);
+	else
+		subnets->trials.next = 0;
 }
 
 /* ---- the other nodes, and the LAN thread ---- */
