@@ -63,7 +63,7 @@ static inline struct conf_case *case_new(void)
 	memset(run->conf, 0xa5, offsetof(struct conf, lists));
 #define LIST_SPOIL(name, most) \
 	memset(run->conf->lists.name, 0xa5, 4 * most * sizeof(*run->conf->lists.name));
-	CONF_LISTS_EACH(LIST_SPOIL)
+	CONF_LISTS_EACH(LIST_SPOIL);
 	conf_init(run->conf);
 	run->report->file = case_files;
 	return run;
