@@ -438,6 +438,18 @@ bool problem_needs_node(const json_t *package, const char *name)
 	return !base_json_is(package, "state", "running") || lacks_failover(package);
 }
 
+static void find_stranded(const struct problem_search *search, const json_t *package)
+{
+	const char *node = base_json_text(package, "node");
+	const char *lack = problem_lack(package, problem_node(search, node), false);
+	bool primary = json_object_get(package, "primary_of");
+
+	if (lack && !json_object_get(package, "instances"))
+		problem_add(search, primary && problem_needs_node(package, node) ?
+			    "primary_stranded" : "package_stranded",
+			    base_json_text(package, "name"), lack, node);
+}
+
 static void find_failover(const struct problem_search *search, const json_t *package);
 
 /* Return: true if a package that it needs would not fail over either; its advice was added. */
@@ -528,7 +540,7 @@ static void find_state(const struct problem_search *search, const json_t *packag
 		find_parts(search, package);
 		find_instances(search, package);
 		find_failover(search, package);
-		problem_find_stranded(search, package);
+		find_stranded(search, package);
 	} else {
 		find_halted(search, package);
 	}

@@ -56,15 +56,3 @@ void problem_find_waiting_commits(const struct problem_search *search, const jso
 				      "then say so.");
 	}
 }
-
-void problem_find_stranded(const struct problem_search *search, const json_t *package)
-{
-	const char *node = base_json_text(package, "node");
-	const char *lack = problem_lack(package, problem_node(search, node), false);
-	bool primary = json_object_get(package, "primary_of");
-
-	if (lack && !json_object_get(package, "instances"))
-		problem_add(search, primary && problem_needs_node(package, node) ?
-			    "primary_stranded" : "package_stranded",
-			    base_json_text(package, "name"), lack, node);
-}

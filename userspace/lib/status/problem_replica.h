@@ -9,7 +9,5 @@
 void problem_find_degraded(const struct problem_search *search, const json_t *package);
 /* In a blocked tie no score changes, and no report of an agent reaches the status. */
 void problem_find_waiting_commits(const struct problem_search *search, const json_t *package);
-/* Of a package that runs. */
-void problem_find_stranded(const struct problem_search *search, const json_t *package);
 
 #endif
