@@ -190,7 +190,7 @@ def out_of_restarts(lab, cluster, names):
     strike(lab, cluster, signal(first, "KILL", names), second, 0, names)
     switching = [[n["switching"] for n in p["nodes"]] for p in states(cluster, first, names)]
     first.run(f"cmmodpkg -e -n {first} {' '.join(names)}; "
-              "test ! -e /run/systemd/system/nginx.service.d")
+              "test \"$(ls /run/systemd/system/nginx.service.d)\" = tocsin-keep")
     check(switching == [[False, True]] * len(names), f"switching: {switching}")
     check_nothing_left(first, names)
 

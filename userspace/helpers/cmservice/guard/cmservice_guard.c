@@ -26,9 +26,8 @@
 #define MEMBERS_DUE	"/tocsin-members-due"
 /* It is not empty from the first change of a guard until systemd is known to have them all. */
 #define UPDATE_LOCK	"/run/tocsin/guards.lock"
-/* This file keeps the directory of a unit's drop-in between its runs, with so many guards. */
+/* This file keeps the directory of a unit's drop-in between its runs. */
 #define KEEP_MARK	"tocsin-keep"
-#define KEEP_FROM	20
 
 /* A start that a maintainer script asks for is skipped without an error, or dpkg would fail. */
 #define GUARD \
@@ -368,8 +367,8 @@ static void directory_release(const char *unit)
 
 /*
  * Lets the directories of the runs' drop-ins follow the guards. systemd lists the files of all
- * units anew whenever UNIT_RUN_DIR has changed. So with many units their directories are made
- * beforehand, and no start or halt has to make or remove one.
+ * units anew whenever UNIT_RUN_DIR has changed. So the directories are made beforehand, and no
+ * start or halt has to make or remove one.
  * Return: true if a drop-in was removed.
  */
 static bool directories_update(json_t *written)
@@ -378,7 +377,7 @@ static bool directories_update(json_t *written)
 	bool removed = false;
 
 	each_unit(written, unit)
-		if (json_object_del(present, unit) && json_object_size(written) >= KEEP_FROM)
+		if (json_object_del(present, unit))
 			service_unit_mark(unit, KEEP_MARK, true);
 	each_unit(present, unit) {
 		removed |= left_remove(unit);
