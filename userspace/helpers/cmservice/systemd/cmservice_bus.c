@@ -168,12 +168,19 @@ static int unit_query(json_t **out, const char *unit, const char *interface, con
 	return err;
 }
 
-static int memo_get(json_t **out, const char *unit)
+/*
+ * Gets the remembered properties of @unit, at least those of @interface. The interface Unit is
+ * fetched only when it is needed: for UnitFileState, systemd searches all its directories.
+ */
+static int memo_get(json_t **out, const char *unit, const char *interface)
 {
+	json_t *known = json_object_get(memos, unit);
+	bool whole = !strcmp(interface, SYSTEMD ".Unit");
 	int err = 0;
 
-	*out = json_incref(json_object_get(memos, unit));
-	if (!*out && !(err = unit_query(out, unit, "", NULL)))
+	if (known && (!whole || json_object_get(known, "Id")))
+		*out = json_incref(known);
+	else if (!(err = unit_query(out, unit, whole ? "" : interface, NULL)))
 		utf8_object_set(memos, unit, *out);
 	return err;
 }
@@ -185,7 +192,7 @@ static int property_get(json_t **out, const char *unit, const char *interface, c
 
 	if (!memos || !is_kept(name))
 		return unit_query(out, unit, interface, name);
-	err = memo_get(&all, unit);
+	err = memo_get(&all, unit, interface);
 	*out = json_incref(json_object_get(all, name));
 	return *out ? 0 : err ?: -ENOENT;
 }
@@ -214,7 +221,8 @@ static const json_t *entry_find(const json_t *list, const char *part)
 int service_bus_state(const char *unit, struct unit_state *state)
 {
 	json_auto_t *all = NULL;
-	int err = memos ? memo_get(&all, unit) : unit_query(&all, unit, SYSTEMD ".Unit", NULL);
+	int err = memos ? memo_get(&all, unit, SYSTEMD ".Unit") :
+		  unit_query(&all, unit, SYSTEMD ".Unit", NULL);
 	const json_t *drop_in = entry_find(json_object_get(all, "DropInPaths"), "/" UNIT_DROP_IN);
 
 	*state = (struct unit_state){

@@ -119,8 +119,13 @@ bool service_units_stop(struct service *service, json_t *units);
 /* cmservice_pulled.c */
 /* Before a start: mark what it is going to pull in. @members: of a family, or NULL */
 void service_pulled_mark(const struct service *service, json_t *members);
-/* After the stop of the units @own: stop what they have pulled in. Return: nothing is left. */
-bool service_pulled_end(struct service *service, json_t *own);
+/* Returns the units that the units @own pull in directly. */
+json_t *service_pulled_wanted(json_t *own);
+/*
+ * After the stop of the units @own: stop what they have pulled in. @wanted is read before that
+ * stop, while no client waits. Return: nothing is left.
+ */
+bool service_pulled_end(struct service *service, json_t *own, json_t *wanted);
 
 /* cmservice_required.c: print a finding for each unit that a start needs and systemd lacks. */
 void service_required_validate(const struct family *family, const char *head);

@@ -260,11 +260,12 @@ bool service_family_stop(struct service *service)
 	bool single = service_is_single(service);
 	json_auto_t *units = single ? utf8_pack("{s:b}", service->unit, false) :
 			     units_recall(service);
+	json_auto_t *wanted = service_pulled_wanted(units);
 
 	if (single ? !service_unit.stop(service) :
 	    !service_family_end(service) || !service_cgroup_end(service))
 		return false;
-	return service_pulled_end(service, units);
+	return service_pulled_end(service, units, wanted);
 }
 
 void service_family_kill(struct service *service)

@@ -25,34 +25,44 @@ static bool may_harm(const char *unit)
 	return unit_is(unit, ".service") || conf_unit_is_head(unit);
 }
 
-/* Add what @unit pulls in, also through others, to @pulled. The value says whether it is up. */
-static void pulled_add(const char *unit, json_t *own, json_t *pulled)
+/* Adds @names, and what they pull in, to @pulled. The value says whether a unit is up. */
+static void pulled_add(json_t *names, json_t *own, json_t *pulled)
 {
-	json_auto_t *names = json_object();
 	struct unit_state state;
 
-	service_unit_pulls(unit, names);
-	/* The stop of a timer, path or socket leaves what that has started. */
-	if (!json_object_get(own, unit) && !unit_is(unit, ".service"))
-		service_bus_list(unit, "Triggers", names);
 	each_unit(names, name) {
+		json_auto_t *further = json_object();
+
 		if (json_object_get(pulled, name) || json_object_get(own, name) ||
 		    service_unit_is_basic(name) || !may_harm(name) ||
 		    service_bus_state(name, &state) < 0 || !unit_is_loaded(&state) ||
 		    state.guarded || state.drop_in || is_foundation(name))
 			continue;
 		utf8_object_set_new(pulled, name, json_boolean(!unit_is_down(&state) || state.job));
-		pulled_add(name, own, pulled);
+		service_unit_pulls(name, further);
+		/* The stop of a timer, path or socket leaves what that has started. */
+		if (!unit_is(name, ".service"))
+			service_bus_list(name, "Triggers", further);
+		pulled_add(further, own, pulled);
 	}
 }
 
-static json_t *pulled_read(json_t *own)
+json_t *service_pulled_wanted(json_t *own)
+{
+	json_t *wanted = json_object();
+
+	service_bus_remember(true);
+	each_unit(own, name)
+		service_unit_pulls(name, wanted);
+	return wanted;
+}
+
+static json_t *pulled_read(json_t *own, json_t *wanted)
 {
 	json_t *pulled = json_object();
 
 	service_bus_remember(true);
-	each_unit(own, name)
-		pulled_add(name, own, pulled);
+	pulled_add(wanted, own, pulled);
 	return pulled;
 }
 
@@ -63,11 +73,13 @@ static void mark_print(const struct service *service, char mark[BASE_PATH_MAX])
 
 void service_pulled_mark(const struct service *service, json_t *members)
 {
-	json_auto_t *own = members ? json_copy(members) : json_object(), *pulled = NULL;
+	json_auto_t *own = members ? json_copy(members) : json_object();
+	json_auto_t *wanted = NULL, *pulled = NULL;
 	char mark[BASE_PATH_MAX];
 
 	utf8_object_set_new(own, service->unit, json_false());
-	pulled = pulled_read(own);
+	wanted = service_pulled_wanted(own);
+	pulled = pulled_read(own, wanted);
 	mark_print(service, mark);
 	each_unit(pulled, name)
 		if (json_is_false(json_object_get(pulled, name)))
@@ -136,9 +148,9 @@ static bool leaving_stop(struct service *service, json_t *leaving)
 }
 
 /* A mount that was there before the start may be the package's own, which a later step unmounts. */
-bool service_pulled_end(struct service *service, json_t *own)
+bool service_pulled_end(struct service *service, json_t *own, json_t *wanted)
 {
-	json_auto_t *pulled = pulled_read(own), *marked = NULL, *leaving = NULL;
+	json_auto_t *pulled = pulled_read(own, wanted), *marked = NULL, *leaving = NULL;
 	char mark[BASE_PATH_MAX], directory[BASE_PATH_MAX];
 
 	mark_print(service, mark);

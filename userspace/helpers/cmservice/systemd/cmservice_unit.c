@@ -169,11 +169,12 @@ static void refusal_undo(struct service *service, const struct unit_state *state
 {
 	if (!service->unit_began && !state->job && !strcmp(state->active, "inactive")) {
 		json_auto_t *own = utf8_pack("{s:b}", service->unit, false);
+		json_auto_t *wanted = service_pulled_wanted(own);
 		struct service copy = *service;
 
 		service_unit_permit(service, false);
 		service_drop_in_remove(service->unit);
-		if (service_pulled_end(&copy, own))
+		if (service_pulled_end(&copy, own, wanted))
 			unlink(service->note);
 		return;
 	}
