@@ -142,6 +142,8 @@ bool service_is_unwatched(const struct service *service);
 /* Say whether the service was restarted, and is not up yet. */
 void service_coming_set(const struct service *service, bool coming);
 void service_unready_set(struct service *service, bool unready);
+/* Has cmsrvassistd close the barriers of a halt, and waits for that. */
+void service_stopping_tell(const struct service *service);
 /* An earlier service restarts behind a barrier, and this agent is monitored afterwards. */
 bool service_recheck_follows(const struct service *service);
 /* The same for any mark beside the note. */

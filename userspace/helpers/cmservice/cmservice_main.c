@@ -18,6 +18,7 @@
 
 #include <base/base_option.h>
 #include <fence/fence.h>
+#include <ipc/descriptor.h>
 #include <ipc/keeper.h>
 
 #include <dirent.h>
@@ -33,6 +34,8 @@
 
 /* Twice the time for which a node with packages may be without cmsrvassistd. */
 #define KEEPER_ALONE_MS	60000
+/* A unit's definition that was read ahead of its start is used for so long. */
+#define AHEAD_NS	BASE_NS_PER_S
 
 static const char usage[] =
 	"usage: cmservice --run NOTE | --stop NOTE | --sweep DIR | --find NOTE | --validate\n"
@@ -40,6 +43,7 @@ static const char usage[] =
 	"Runs a systemd unit, OCF agent, probe or module for cmsrvassistd.\n"
 	"It reads the definition from its environment. Use it by hand only if a message says so.\n"
 	"  --run NOTE    save the definition in NOTE, start it, watch it until it fails\n"
+	"  --ahead       with --run: read the unit, and wait for a descriptor on descriptor 3\n"
 	"  --stop NOTE   stop what NOTE describes, then remove NOTE\n"
 	"  --sweep DIR   the same for all notes in DIR\n"
 	"  --find NOTE   if it is active on this node, save NOTE and exit with 3\n"
@@ -212,6 +216,28 @@ static int guards_update(void)
 	return code;
 }
 
+/*
+ * Reads the unit while its package may still run elsewhere, and then waits for the start. The
+ * answer is kept only if systemd has unloaded the unit, which shows that it is idle.
+ * Return: the descriptor for the report that the unit is up; negative if no start follows.
+ */
+static int start_await(int gate)
+{
+	u64 read_ns = base_clock_ns();
+	struct unit_state state = { };
+	int fd;
+
+	service_bus_remember(true);
+	service_bus_state(service.unit, &state);
+	fd = descriptor_receive(gate);
+	close(gate);
+	if (fd >= 0 && (base_clock_ns() > read_ns + AHEAD_NS || !unit_is_loaded(&state) ||
+			strcmp(state.active, "inactive") || state.job ||
+			!service_bus_has_unloaded(service.unit)))
+		service_bus_remember(false);
+	return fd;
+}
+
 static int run(void)
 {
 	if (service.script)
@@ -237,9 +263,10 @@ static int options_run(int argc, char **argv)
 	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL, *to_find = NULL;
 	const char *generate = NULL, *to_promote = NULL, *to_demote = NULL, *to_look = NULL;
 	const char *unique = NULL, *members = NULL, *lasting = NULL, *describe = NULL;
-	bool validate = false, guard = false, after_boot = false, agents = false;
+	bool validate = false, guard = false, after_boot = false, agents = false, ahead = false;
 	const struct base_option known[] = {
 		{ "run", &to_run, NULL },
+		{ "ahead", NULL, &ahead },
 		{ "stop", &to_stop, NULL },
 		{ "sweep", &to_sweep, NULL },
 		{ "find", &to_find, NULL },
@@ -293,6 +320,8 @@ static int options_run(int argc, char **argv)
 	if (validate)
 		return definition_validate();
 	service.note = to_run ?: to_find;
+	if (ahead && (!service.unit || (fd = start_await(fd)) < 0))
+		return 1;
 	service.ready_fd = fd;
 	timeouts_read();
 	return to_run ? run() : find(to_find);

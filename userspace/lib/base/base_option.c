@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#define OPTIONS_MAX	16
+#define OPTIONS_MAX	32
 
 int base_options_read(int argc, char **argv, const struct base_option *options,
 		      const char *usage)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The keeper sends the descriptor on each new connection, and ends when it reads a byte. */
 #include "keeper.h"
+#include "descriptor.h"
 
 #include <base/child_start.h>
 
@@ -17,55 +18,6 @@
 
 #define BACKLOG		4
 #define END_MS		1000
-
-/* One byte, with one descriptor. */
-struct parcel {
-	char byte;
-	struct iovec data;
-	struct msghdr message;
-	alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))];
-};
-
-static void parcel_init(struct parcel *parcel)
-{
-	*parcel = (struct parcel){
-		.data = { &parcel->byte, 1 },
-		.message = { .msg_iov = &parcel->data, .msg_iovlen = 1,
-			     .msg_control = parcel->control,
-			     .msg_controllen = sizeof(parcel->control) },
-	};
-}
-
-static void descriptor_send(int connection, int fd)
-{
-	struct parcel parcel;
-	struct cmsghdr *head;
-
-	parcel_init(&parcel);
-	head = CMSG_FIRSTHDR(&parcel.message);
-	head->cmsg_level = SOL_SOCKET;
-	head->cmsg_type = SCM_RIGHTS;
-	head->cmsg_len = CMSG_LEN(sizeof(fd));
-	memcpy(CMSG_DATA(head), &fd, sizeof(fd));
-	sendmsg(connection, &parcel.message, MSG_DONTWAIT | MSG_NOSIGNAL);
-}
-
-static int descriptor_receive(int connection)
-{
-	const struct cmsghdr *head;
-	struct parcel parcel;
-	int fd;
-
-	parcel_init(&parcel);
-	while (recvmsg(connection, &parcel.message, MSG_CMSG_CLOEXEC) < 0)
-		if (errno != EINTR)
-			return -errno;
-	head = CMSG_FIRSTHDR(&parcel.message);
-	if (!head || head->cmsg_type != SCM_RIGHTS || head->cmsg_len != CMSG_LEN(sizeof(fd)))
-		return -EPROTO;
-	memcpy(&fd, CMSG_DATA(head), sizeof(fd));
-	return fd;
-}
 
 /* Return: a socket for @address, which gets the keeper's path; or -errno. */
 static int socket_make(const struct keeper *keeper, struct sockaddr_un *address)

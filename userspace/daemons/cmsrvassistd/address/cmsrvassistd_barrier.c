@@ -289,6 +289,28 @@ void assistd_barrier_review(struct assistd_package *package)
 	}
 }
 
+static bool stops_unit_first(const struct assistd_package *package)
+{
+	u16 count = package->service_count;
+
+	return count && assist_step_detail(&package->def, package->service_def[count - 1].word,
+					   "service_unit");
+}
+
+void assistd_barrier_close(struct assistd_package *package, bool was_up)
+{
+	package->down.barrier_deferred = was_up && package->halt_reason != PKG_HALT_FAILURE &&
+					 stops_unit_first(package);
+	if (!package->down.barrier_deferred)
+		assistd_barrier_review(package);
+}
+
+void assistd_barrier_close_deferred(struct assistd_package *package)
+{
+	if (package->down.barrier_deferred)
+		assistd_barrier_close(package, false);
+}
+
 static sd_event_source *later;
 
 static int review_all(sd_event_source *source, u64 usec, void *data)

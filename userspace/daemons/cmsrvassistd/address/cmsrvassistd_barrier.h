@@ -26,6 +26,14 @@ void assistd_barrier_review(struct assistd_package *package);
 /* The same for all packages, when cmcld has had time to answer the end of a service. */
 void assistd_barrier_review_later(struct assistd *assistd);
 
+/*
+ * Closes the barriers for a halt or an undone start. If a planned halt of a package that @was_up
+ * begins with a unit, clients are served until cmservice is ready to stop that unit.
+ */
+void assistd_barrier_close(struct assistd_package *package, bool was_up);
+/* Closes what that has left open: when cmservice asks for it, or has ended without asking. */
+void assistd_barrier_close_deferred(struct assistd_package *package);
+
 /* Does the barrier of @address block all other hosts? That of a primary lets the nodes pass. */
 bool assistd_barrier_blocks_all(const struct assistd_package *package,
 				const struct conf_address *address);

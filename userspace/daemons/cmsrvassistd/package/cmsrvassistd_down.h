@@ -16,6 +16,7 @@ struct assistd_down {
 	bool storage_left;		/* a step of storage has failed */
 	bool recovers;			/* as in struct assist_head */
 	bool repeated;			/* this halt follows one that has failed */
+	bool barrier_deferred;		/* see assistd_barrier_close() */
 	u32 commanded;			/* bit: cmrestartpkg -s failed to stop it; not up since */
 	enum pkg_sight sight;
 	enum pkg_outcome after_wait;	/* of the step that waits for an empty cgroup */

@@ -169,11 +169,11 @@ static void started(struct assistd_package *package)
 	report(package, ASSIST_STARTED, PKG_OK);
 }
 
-static void down_begin(struct assistd_package *package)
+static void down_begin(struct assistd_package *package, bool was_up)
 {
 	package->down.pauses = 0;
 	assistd_state_save(package);
-	assistd_barrier_review(package);
+	assistd_barrier_close(package, was_up);
 	timer_start(package, package->def.halt_timeout_ns);
 	assistd_stall_begin(package);
 }
@@ -196,7 +196,7 @@ static void start_failed(struct assistd_package *package, enum pkg_outcome outco
 		report(package, ASSIST_STARTED, package->outcome);
 		package->clean = true;
 	}
-	down_begin(package);
+	down_begin(package, false);
 }
 
 /* All steps are down. */
@@ -259,9 +259,13 @@ static void step_end(struct assistd_package *package)
 	const struct assistd_step *step;
 	const char *type;
 
-	if (took_ns < STEP_NS_MIN || package->at < 0 || package->at >= package->step_count)
+	if (package->at < 0 || package->at >= package->step_count)
 		return;
 	step = &package->step[package->at];
+	if (step->module == &assistd_module_service)
+		assistd_barrier_close_deferred(package);
+	if (took_ns < STEP_NS_MIN)
+		return;
 	type = assistd_step_type(&package->def, step);
 	assistd_record(package, "step", "type=%s way=%s took_ms=%llu value=\"%s\"",
 		       *type ? type : "clearing",
@@ -425,7 +429,7 @@ static void halt_begin(struct assistd_package *package)
 	package->outcome = package->clean ? PKG_OK : PKG_NO_RESTART;
 	assistd_record(package, "halt-begin", "reason=%s",
 		       pkg_halt_reason_name(package->halt_reason));
-	down_begin(package);
+	down_begin(package, before == ASSISTD_UP && !busy);
 	if (before == ASSISTD_STARTING) {
 		/* Its step is cut short, and taken down when it has ended. */
 		package->cancelled = true;

@@ -5,6 +5,7 @@
 #include "cmsrvassistd_process.h"
 
 #include <base/base.h>
+#include <ipc/descriptor.h>
 
 #include <poll.h>
 #include <signal.h>
@@ -61,14 +62,15 @@ static int parked_spawn(struct assistd_parked *parked, char *const *argv, char *
 	return err;
 }
 
-void assistd_parked_add(struct assistd_package *package, u16 service, const char *cgroup,
-			char *const *argv, bool reads, bool confined)
+void assistd_parked_add(struct assistd_package *package, const char *cgroup, char *const *argv,
+			char **envp, bool reads, bool confined)
 {
 	struct assistd_parked *parked = calloc(1, sizeof(*parked));
-	char **envp;
 
-	if (!parked)
+	if (!parked) {
+		assist_environment_free(envp);
 		return;
+	}
 	parked->process = (struct assistd_process){
 		.package = package, .service = PKG_NOBODY, .pidfd = -1, .ended = parked_ended,
 		.confined = confined };
@@ -76,7 +78,6 @@ void assistd_parked_add(struct assistd_package *package, u16 service, const char
 	base_str_print(parked->cgroup, sizeof(parked->cgroup), "%s", cgroup);
 	parked->next = package->parked;
 	package->parked = parked;
-	envp = assistd_environment_make(package, service);
 	if (!envp || parked_spawn(parked, argv, envp, reads)) {
 		assistd_process_forget(&parked->process);
 		parked_ended(&parked->process, -1);
@@ -93,7 +94,7 @@ static void parked_kill(struct assistd_parked *parked)
 	parked->gate = -1;
 }
 
-bool assistd_parked_release(struct assistd_process *process, const char *cgroup)
+bool assistd_parked_release(struct assistd_process *process, const char *cgroup, int fd)
 {
 	struct assistd_parked *parked = process->package->parked;
 
@@ -102,7 +103,8 @@ bool assistd_parked_release(struct assistd_process *process, const char *cgroup)
 	if (!parked || process->package->phase != ASSISTD_STARTING)
 		return false;
 	assistd_footprint_enter(process, cgroup);
-	if (send(parked->gate, "\n", 1, MSG_DONTWAIT | MSG_NOSIGNAL) != 1) {
+	if (fd >= 0 ? descriptor_send(parked->gate, fd) :
+	    send(parked->gate, "\n", 1, MSG_DONTWAIT | MSG_NOSIGNAL) != 1) {
 		/* It has died just now, and its replacement needs the cgroup. */
 		parked_kill(parked);
 		poll(&(struct pollfd){ .fd = parked->process.pidfd, .events = POLLIN }, 1, EXIT_MS);

@@ -6,11 +6,14 @@
 
 #include "cmsrvassistd.h"
 
-/* @reads: the program reads the gate itself; otherwise it is executed after that. */
-void assistd_parked_add(struct assistd_package *package, u16 service, const char *cgroup,
-			char *const *argv, bool reads, bool confined);
-/* Let the one in @cgroup go on as @process, which is not followed yet. False: there is none. */
-bool assistd_parked_release(struct assistd_process *process, const char *cgroup);
+/* Frees @envp. @reads: the program reads the gate itself; otherwise it is executed after that. */
+void assistd_parked_add(struct assistd_package *package, const char *cgroup, char *const *argv,
+			char **envp, bool reads, bool confined);
+/*
+ * Let the one in @cgroup go on as @process, which is not followed yet. Unless @fd is negative, the
+ * gate brings that descriptor instead of the newline. False: there is no such process.
+ */
+bool assistd_parked_release(struct assistd_process *process, const char *cgroup, int fd);
 /* Kill all of the package's. Their cgroups are removed when they have ended. */
 void assistd_parked_end(struct assistd_package *package);
 

@@ -153,7 +153,7 @@ static int spawn(struct assistd_process *process, const char *cgroup, struct tas
 	pid_t pid;
 
 	core_assert(!process->pid);
-	if (assistd_parked_release(process, cgroup))
+	if (assistd_parked_release(process, cgroup, task->fd))
 		return assistd_process_follow(process);
 	err = assistd_cgroup_make(cgroup);
 	if (err)

@@ -170,6 +170,16 @@ static void coming(struct ipc_request *request, json_t *args, void *arg)
 	ipc_reply_result(request, json_object());
 }
 
+/* cmservice is about to stop a unit. */
+static void stopping(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct assistd_package *p = assistd_package_find(arg, base_json_text(args, "package"));
+
+	if (p)
+		assistd_barrier_close_deferred(p);
+	ipc_reply_result(request, json_object());
+}
+
 /* cmservice says how the probe fails that the start waits for; without a text the wait is over. */
 static void awaited(struct ipc_request *request, json_t *args, void *arg)
 {
@@ -220,6 +230,7 @@ int assistd_control_open(struct assistd *assistd)
 		{ "restart-service", IPC_ROLE_FULL_ADMIN, assistd_renew_request },
 		{ "service-state", IPC_ROLE_FULL_ADMIN, assistd_renew_state },
 		{ "coming", IPC_ROLE_FULL_ADMIN, coming },
+		{ "stopping", IPC_ROLE_FULL_ADMIN, stopping },
 		{ "awaited", IPC_ROLE_FULL_ADMIN, awaited },
 		{ "recheck", IPC_ROLE_FULL_ADMIN, recheck },
 		{ "storage", IPC_ROLE_FULL_ADMIN, storage },

@@ -8,6 +8,7 @@
 #include "cmsrvassistd_migrate.h"
 #include "cmsrvassistd_output.h"
 #include "cmsrvassistd_package.h"
+#include "cmsrvassistd_parked.h"
 #include "cmsrvassistd_process.h"
 #include "cmsrvassistd_ready.h"
 #include "cmsrvassistd_record.h"
@@ -95,13 +96,40 @@ void assistd_helper_coming_set(struct assistd_package *package, u16 service, boo
 		assistd_helper_coming_tell(package);
 }
 
+static char **environment_make(const struct assistd_package *package, u16 service,
+			       const char *cgroup)
+{
+	char **envp = assistd_environment_make(package, service);
+
+	assist_environment_service(&envp, &package->def, package->service_def[service].word);
+	assist_environment_add(&envp, ASSIST_DETAIL "cgroup=%s", cgroup);
+	assist_environment_add(&envp, ASSIST_DETAIL "control=%s" ASSIST_CONTROL_SUFFIX,
+			       package->assistd->socket_path);
+	if (assist_has_storage(&package->def, CONF_STORAGE_DATA))
+		assist_environment_add(&envp, ASSIST_DETAIL "storage=yes");
+	if (assistd_is_confined(package, package->service_def[service].word))
+		assist_environment_add(&envp, ASSIST_DETAIL "confined=yes");
+	return envp;
+}
+
+void assistd_helper_park(struct assistd_package *package, u16 service, const char *cgroup)
+{
+	char helper[BASE_PATH_MAX], note[ASSISTD_PATH_MAX];
+	char *argv[] = { helper, (char *)"--run", note, (char *)"--ahead", NULL };
+
+	assist_helper_path(helper, sizeof(helper));
+	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, "", note);
+	assistd_parked_add(package, cgroup, argv, environment_make(package, service, cgroup), true,
+			   false);
+}
+
 int assistd_helper_spawn(struct assistd_package *package, u16 service, const char *cgroup,
 			 const char *cmd)
 {
 	struct assistd_process *process = &package->service[service];
 	char helper[BASE_PATH_MAX], note[ASSISTD_PATH_MAX];
 	char *argv[] = { helper, (char *)"--run", note, NULL };
-	char **envp = assistd_environment_make(package, service);
+	char **envp = environment_make(package, service, cgroup);
 	const struct assist_head *start = package->message;
 	bool arrives = package->phase == ASSISTD_STARTING && start->number &&
 		       !package->restarts[service];
@@ -110,16 +138,8 @@ int assistd_helper_spawn(struct assistd_package *package, u16 service, const cha
 	assist_helper_path(helper, sizeof(helper));
 	assistd_notes_prepare(package);
 	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, "", note);
-	assist_environment_service(&envp, &package->def, package->service_def[service].word);
-	assist_environment_add(&envp, ASSIST_DETAIL "cgroup=%s", cgroup);
-	assist_environment_add(&envp, ASSIST_DETAIL "control=%s" ASSIST_CONTROL_SUFFIX,
-			       package->assistd->socket_path);
-	if (assist_has_storage(&package->def, CONF_STORAGE_DATA))
-		assist_environment_add(&envp, ASSIST_DETAIL "storage=yes");
 	/* cmservice confines a command itself, after it has set the limits. */
 	process->confined = false;
-	if (assistd_is_confined(package, package->service_def[service].word))
-		assist_environment_add(&envp, ASSIST_DETAIL "confined=yes");
 	if (arrives)
 		assist_environment_add(&envp, ASSIST_MIGRATION_ATTEMPT "=%d", start->number);
 	if (package->service_def[service].scripted)

@@ -19,6 +19,8 @@ enum assistd_stage {
 /* Start the service's first process in @cgroup; @cmd is NULL for a unit or an agent. */
 int assistd_helper_spawn(struct assistd_package *package, u16 service, const char *cgroup,
 			 const char *cmd);
+/* Start that process ahead, for a unit. It reads the unit, and changes nothing until its step. */
+void assistd_helper_park(struct assistd_package *package, u16 service, const char *cgroup);
 /* Tell cmcld which services were restarted, and are not up yet. */
 void assistd_helper_coming_tell(struct assistd_package *package);
 void assistd_helper_coming_set(struct assistd_package *package, u16 service, bool coming);

@@ -62,7 +62,8 @@ static void prepare(struct assistd_package *package, const struct assistd_step *
 	assist_helper_path(helper, sizeof(helper));
 	path_print(package, step, ASSIST_REPLICA_SUFFIX, path);
 	assistd_script_path(package, step, "promote", cgroup);
-	assistd_parked_add(package, PKG_NOBODY, cgroup, argv, true, false);
+	assistd_parked_add(package, cgroup, argv, assistd_environment_make(package, PKG_NOBODY),
+			   true, false);
 }
 
 static enum pkg_outcome change(struct assistd_package *package, const struct assistd_step *step,

@@ -142,8 +142,8 @@ static void script_prepare(struct assistd_package *package, const struct assistd
 
 	assistd_script_path(package, step, argv[1], cgroup);
 	assistd_author_prepare(package->assistd->event);
-	assistd_parked_add(package, PKG_NOBODY, cgroup, argv, false,
-			   assistd_is_confined(package, step->word));
+	assistd_parked_add(package, cgroup, argv, assistd_environment_make(package, PKG_NOBODY),
+			   false, assistd_is_confined(package, step->word));
 }
 
 static enum pkg_outcome script_up(struct assistd_package *package,

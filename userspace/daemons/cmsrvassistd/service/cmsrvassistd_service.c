@@ -367,14 +367,16 @@ static void service_prepare(struct assistd_package *package, const struct assist
 	bool reads = shell_may_wait(package, step);
 	char path[ASSISTD_PATH_MAX];
 
+	assistd_service_path(package, step->index, path, sizeof(path));
+	if (reads && has(package, step, "service_unit"))
+		assistd_helper_park(package, step->index, path);
 	if (!def->cmd || def->helped)
 		return;
 	if (reads && asprintf(&argv[2], "read _ <&%d || exit; exec %d<&-; %s", ASSIST_HELPER_FD,
 			      ASSIST_HELPER_FD, def->cmd) < 0)
 		return;
-	assistd_service_path(package, step->index, path, sizeof(path));
-	assistd_parked_add(package, step->index, path, argv, reads,
-			   assistd_is_confined(package, step->word));
+	assistd_parked_add(package, path, argv, assistd_environment_make(package, step->index),
+			   reads, assistd_is_confined(package, step->word));
 	if (reads)
 		free(argv[2]);
 }

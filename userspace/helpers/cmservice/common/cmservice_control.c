@@ -37,6 +37,12 @@ void service_coming_set(const struct service *service, bool coming)
 	service_mark_set(service, ASSIST_COMING_SUFFIX, coming);
 }
 
+void service_stopping_tell(const struct service *service)
+{
+	if (service->control)
+		json_decref(ask(service, "stopping", 0));
+}
+
 void service_unready_set(struct service *service, bool unready)
 {
 	service->unready = unready && !service_is_unwatched(service);

@@ -258,6 +258,7 @@ static bool is_gone(struct service *service, const struct stop *stop, bool late)
 
 void service_stop_begin(const struct service *service)
 {
+	service_stopping_tell(service);
 	stop_began_ns = base_clock_ns();
 	service_freeze_end(service);
 	service_output_begin(OUTPUT_BEFORE_NS);
