@@ -266,6 +266,30 @@ static void checked_first(void **state)
 	}
 }
 
+/* The mount after the repair has its time, too. It fails, so that nothing is left. */
+static void only_a_working_fsck_outlasts_the_start_timeout(void **state)
+{
+	struct assist_message m;
+
+	world_need();
+	ready(5);
+	tool_write("mount", "#!/bin/sh\nsleep 0.8; echo tried > ${0%/*}/mounted; exit 32\n");
+	script_write("tools/fsck.ext4", "#!/bin/sh\n[ ! -e ${0%/*}/mounted ] || exec sleep 1000\n"
+		     "for i in $(seq 36); do sleep 0.1; done\n");
+	package_init(&m, ASSIST_START, 1);
+	mkdir(path_in_top("data"), 0755);
+	word_add(&m, "fs_name=/dev/null");
+	word_add(&m, ".fs_directory=%s/data", top);
+	word_add(&m, ".fs_type=ext4");
+	m.package.run_timeout_ns = 2 * BASE_NS_PER_S;
+	start(&m, PKG_RESTART);
+	assert_true(file_has("tools/mounted", "tried"));
+	/* Now fsck hangs. */
+	m.package.run_timeout_ns = BASE_NS_PER_S / 4;
+	m.head.run = 2;
+	start(&m, PKG_TIMEOUT);
+}
+
 /* The package is tried again later, or elsewhere; who has the group is said. */
 static void group_of_another(void **state)
 {
@@ -366,6 +390,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(found_after_a_crash, storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(hanging_command, storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(checked_first, storage_up, storage_down),
+		cmocka_unit_test_setup_teardown(only_a_working_fsck_outlasts_the_start_timeout,
+						storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(group_of_another, storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(halt_while_it_hangs, storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(hangs_from_before, storage_up, storage_down),

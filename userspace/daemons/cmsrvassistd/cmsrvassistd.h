@@ -164,6 +164,7 @@ struct assistd_package {
 	u16 step_count;
 	int at;
 	u64 step_ns;			/* when the step at hand was begun */
+	u64 repair_ns;			/* when a repair of its storage was last seen to work */
 	struct assistd_process script;
 	struct assistd_process *awaited;	/* the step ends when this service is up */
 	struct assistd_batch *batch;	/* of the step being taken; else NULL */

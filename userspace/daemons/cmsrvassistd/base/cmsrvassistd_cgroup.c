@@ -135,6 +135,19 @@ bool assistd_cgroup_empty(const char *path)
 	return empty;
 }
 
+u64 assistd_cgroup_cpu_us(const char *path)
+{
+	char name[ASSISTD_PATH_MAX], *text;
+	unsigned long long used_us = 0;
+
+	base_str_print(name, sizeof(name), "%s/cpu.stat", path);
+	if (base_file_read(name, 4096, &text) < 0)
+		return 0;
+	sscanf(text, "usage_usec %llu", &used_us);
+	free(text);
+	return used_us;
+}
+
 bool assistd_cgroup_emptied(int fd)
 {
 	char text[256];

@@ -17,6 +17,8 @@ void assistd_cgroup_path(const struct assistd_package *package, const char *part
 int assistd_cgroup_make(const char *path);
 void assistd_cgroup_kill(const char *path);
 bool assistd_cgroup_empty(const char *path);
+/* The CPU time of its processes so far; 0 if that cannot be read. */
+u64 assistd_cgroup_cpu_us(const char *path);
 /* Open file that polls EPOLLPRI when the cgroup becomes empty; -errno. */
 int assistd_cgroup_watch(const char *path);
 /* Look at that file; this also has it poll again. */

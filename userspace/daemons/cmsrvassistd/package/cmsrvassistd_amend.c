@@ -7,6 +7,7 @@
 #include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_monitor.h"
 #include "cmsrvassistd_output.h"
+#include "cmsrvassistd_package.h"
 #include "cmsrvassistd_process.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_service.h"
@@ -232,6 +233,8 @@ static int on_timer(sd_event_source *source, u64 usec, void *data)
 	if (package->amend->stage == STAGE_TRIAL) {
 		trial_end(package);
 	} else if (package->amend->stage == STAGE_UP) {
+		if (assistd_package_extend(package))
+			return 0;
 		blame(package, "run_script_timeout has passed at: %s", package->down.doing);
 		start_cut(package);
 	} else {

@@ -44,6 +44,29 @@ u16 assistd_batch_running(const struct assistd_batch *batch, u8 stage)
 	return count;
 }
 
+static bool is_repair(const struct assistd_job *job)
+{
+	return job->batch->work->repairs >> job->stage & 1;
+}
+
+u64 assistd_repair_left_ns(struct assistd_package *package)
+{
+	u64 end_ns, now_ns = base_clock_ns();
+
+	for (u16 i = 0; package->batch && i < package->batch->count; i++) {
+		struct assistd_job *job = &package->batch->job[i];
+		u64 before_us = job->cpu_us;
+
+		if (!job->process.pid || !is_repair(job))
+			continue;
+		job->cpu_us = assistd_cgroup_cpu_us(job->cgroup);
+		if (job->cpu_us > before_us)
+			package->repair_ns = now_ns;
+	}
+	end_ns = package->repair_ns + package->def.run_timeout_ns;
+	return end_ns > now_ns ? end_ns - now_ns : 0;
+}
+
 /* ---- what the processes say ---- */
 
 static void line_take(struct assistd_job *job)
@@ -183,6 +206,8 @@ static void job_ended(struct assistd_process *process, int status)
 	struct assistd_job *job = (struct assistd_job *)process;
 
 	job_clean(job);
+	if (is_repair(job))
+		job->batch->package->repair_ns = base_clock_ns();
 	job->batch->effects -= status == W_EXITCODE(ASSISTD_EXIT_UNASKED, 0);
 	if (status != -1 && WIFEXITED(status) && !WEXITSTATUS(status))
 		job->over = ++job->stage == job->batch->work->stages;

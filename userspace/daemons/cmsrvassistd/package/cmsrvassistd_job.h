@@ -25,6 +25,7 @@ enum assistd_exit {
  * @process: the one that works at it; must be first
  * @word: the step, in the package's definition
  * @stage: of those of its work; at the end it is over
+ * @cpu_us: what its repair had used at the last look
  */
 struct assistd_job {
 	struct assistd_process process;
@@ -33,6 +34,7 @@ struct assistd_job {
 	u8 stage;
 	bool over;
 	bool late;
+	u64 cpu_us;
 	char cgroup[ASSISTD_PATH_MAX];
 	sd_event_source *deadline;
 	sd_event_source *talk;
@@ -64,9 +66,10 @@ enum assistd_turn {
  *	Return: enum assistd_exit
  * @timeout_ns: of a stage; then its process is killed, and given up if that does not help.
  *	NULL: an hour, because a request for a hold waits for a node that may not be dead yet
+ * @repairs: the stages, as bits, that should not be cut short while they work
  */
 struct assistd_work {
-	u8 stages;
+	u8 stages, repairs;
 	enum assistd_turn (*turn)(const struct assistd_job *job);
 	int (*run)(const struct assistd_job *job, int fd);
 	u64 (*timeout_ns)(const struct assistd_job *job);
@@ -82,6 +85,11 @@ enum pkg_outcome assistd_batch_down(struct assistd_package *package,
 /* assistd_process_call() in a new cgroup below assistd_batch_path(), which @cgroup is set to. */
 int assistd_batch_call(struct assistd_process *process, char cgroup[ASSISTD_PATH_MAX],
 		       int (*function)(void *arg, int fd), void *arg, int fd);
+/*
+ * The timeout of a start begins anew when a repair ends, or has used the CPU since the last call.
+ * Return: what is left of it by that rule; or 0.
+ */
+u64 assistd_repair_left_ns(struct assistd_package *package);
 /* Jobs at work in this stage. */
 u16 assistd_batch_running(const struct assistd_batch *batch, u8 stage);
 /* A number that the package's file gives, or its default. */

@@ -94,9 +94,9 @@ static void report(struct assistd_package *package, enum assist_type type,
 	package->told = true;
 }
 
-static bool timer_extend(struct assistd_package *package)
+bool assistd_package_extend(struct assistd_package *package)
 {
-	u64 left_us = assistd_primary_left_ns(package) / 1000;
+	u64 left_us = (assistd_repair_left_ns(package) ?: assistd_primary_left_ns(package)) / 1000;
 
 	return left_us && sd_event_source_set_time_relative(package->timer, left_us) >= 0 &&
 	       sd_event_source_set_enabled(package->timer, SD_EVENT_ONESHOT) >= 0;
@@ -106,7 +106,8 @@ static int overdue(sd_event_source *source, u64 usec, void *data)
 {
 	struct assistd_package *package = data;
 
-	if (package->phase == ASSISTD_STARTING && !package->overdue && timer_extend(package))
+	if (package->phase == ASSISTD_STARTING && !package->overdue &&
+	    assistd_package_extend(package))
 		return 0;
 	/* The time that silent storage takes is not the halt's. With fail_fast it resets. */
 	if (!package->overdue && going_down(package) && assistd_stall_silent(package) &&

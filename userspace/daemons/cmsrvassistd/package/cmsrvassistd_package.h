@@ -14,4 +14,7 @@ void assistd_package_advance(struct assistd_package *package, enum pkg_outcome o
 /* Its storage answers again. */
 void assistd_package_resume(struct assistd_package *package);
 
+/* The timeout of a start has passed. Return: true if it was set again, because of progress. */
+bool assistd_package_extend(struct assistd_package *package);
+
 #endif

@@ -188,7 +188,8 @@ static u64 timeout_ns(const struct assistd_job *job)
 }
 
 static const struct assistd_work work_up = {
-	.stages = STAGES, .turn = turn, .run = run, .timeout_ns = timeout_ns,
+	.stages = STAGES, .repairs = 1 << STAGE_CHECK, .turn = turn, .run = run,
+	.timeout_ns = timeout_ns,
 };
 
 static const struct assistd_work work_down = {

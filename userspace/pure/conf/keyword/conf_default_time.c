@@ -5,7 +5,7 @@
 
 #define S		CORE_NS_PER_S
 #define SCRIPT_NS	(300 * S)
-#define FSCK_NS		(1800 * S)
+#define MOUNT_NS	(1800 * S)
 #define UNMOUNT_NS	(120 * S)
 #define RESTART_NS	(30 * S)
 /* An agent may advise a longer stop than the default, and a failed one is repeated. */
@@ -85,7 +85,7 @@ u64 conf_default_run_ns(const struct conf_subject *subject)
 
 	for (u8 i = 0; i < subject->package->service_count; i++)
 		sum_ns += longer(start_ns, start_given_ns(subject, i) ?: unit_ns(subject, i));
-	return whole_ns(subject, sum_ns, start_ns, FSCK_NS);
+	return whole_ns(subject, sum_ns, start_ns, MOUNT_NS);
 }
 
 u64 conf_default_halt_ns(const struct conf_subject *subject)

@@ -97,10 +97,11 @@ const char *const conf_details[CONF_TAGS] = {
 		"The package does not start on a node that cannot reserve it, unless the cluster "
 		"has FORCED_PR_DISABLE yes.",
 	[CONF_TAG_FS_NAME] =
-		"A mount or unmount may take 30 minutes, and fsck a day, unless run_script_timeout "
-		"or halt_script_timeout is shorter. By default they are: they allow for about 30 "
-		"minutes of fsck, and two of unmounting. If a file system comes up read-only "
-		"without the option ro, the package tries another node.",
+		"A mount or unmount may take 30 minutes, unless run_script_timeout or "
+		"halt_script_timeout is shorter; by default the latter allows for about two "
+		"minutes of unmounting. fsck may take a day: run_script_timeout restarts while "
+		"fsck uses the CPU, and when it ends. If a file system comes up read-only without "
+		"the option ro, the package tries another node.",
 	[CONF_TAG_LIVE_MIGRATION] =
 		"For a standby, its own halt or a failback, a node migrates two guests at a time. "
 		"If a migration fails, the guest stays, and a failback is postponed for 10 "

@@ -245,8 +245,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"A package may displace packages of lower priority to get a node. 1 is the "
 		"highest and no_priority the lowest. No two packages have the same number." },
 	[CONF_TAG_RUN_TIMEOUT] = {
-		"How long the whole start may take. After that it has failed; with "
-		"node_fail_fast_enabled the node is reset.",
+		"How long the whole start may take, apart from an fsck that is working. After that "
+		"it has failed; with node_fail_fast_enabled the node is reset.",
 		.absent = WHOLE_TIME },
 	[CONF_TAG_HALT_TIMEOUT] = {
 		"How long the whole halt may take. After that it has failed, and recovery_policy "
