@@ -85,6 +85,19 @@ void story_errors(struct story_case *c)
 		errors_say(c, true);
 }
 
+bool story_errors_are_past(const struct story_case *c)
+{
+	const json_t *node, *live = story_live(c);
+	size_t at;
+
+	json_array_foreach(json_object_get(live, "nodes"), at, node)
+		if (json_object_get(node, "error"))
+			return false;
+	return json_array_size(json_object_get(c->story, "errors")) &&
+	       base_json_is(live, "state", "running") && base_json_is(live, "status", "up") &&
+	       !json_object_get(live, "error");
+}
+
 bool story_error_is_in(const json_t *story, const char *text)
 {
 	const json_t *sentence;

@@ -2,6 +2,7 @@
 /* What is now, and what to do about it: from the status and its problems. */
 #include "problem_fence.h"
 #include "reports.h"
+#include "story_error.h"
 #include "story_fence.h"
 #include "story_problem.h"
 
@@ -202,6 +203,10 @@ static void say_current(struct story_case *c, const json_t *package)
 			  c->package, names);
 	else if (*names)
 		story_say(c, "now", "%s runs on %s.", c->package, names);
+	if (*names && story_errors_are_past(c))
+		json_object_set_new(c->story, "recovered", utf8_sprintf(
+			"Package %s runs on %s now. The incident below is over.", c->package,
+			names));
 	json_object_set_new(c->story, "current", utf8_pack(
 		"{s:s,s:o}", "state", base_json_text(package, "state"), "nodes", nodes));
 }

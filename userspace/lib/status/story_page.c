@@ -175,26 +175,32 @@ static bool has_items(const json_t *story, const char *name)
 	return json_array_size(json_object_get(story, name));
 }
 
-/* The next step follows the sentence that it answers, and only the newest error precedes it. */
+/* The next step follows the sentence that it answers, and only a current error precedes it. */
 static void beginning(FILE *out, const json_t *story)
 {
 	const json_t *next = json_array_get(json_object_get(story, "todo"), 0);
 	const json_t *errors = json_object_get(story, "errors");
-	bool urgent = has_items(story, "urgent"), early = !urgent && json_array_size(errors);
+	const char *recovered = base_json_text(story, "recovered");
+	bool leads = !*recovered && json_array_size(errors);
+	bool urgent = has_items(story, "urgent"), early = !urgent && leads;
 
 	list(out, story, "urgent", NULL, 0);
 	if (urgent) {
 		step(out, next, "Next step: ");
 		fputc('\n', out);
 	}
-	if (json_array_size(errors))
+	if (*recovered) {
+		put(out, 0, recovered);
+		fputc('\n', out);
+	}
+	if (leads)
 		put(out, 0, json_string_value(json_array_get(errors, 0)));
 	put(out, 0, base_json_text(story, "headline"));
 	if (early) {
 		step(out, next, "Next step: ");
 		fputc('\n', out);
 	}
-	for (size_t i = 1; i < json_array_size(errors); i++)
+	for (size_t i = leads; i < json_array_size(errors); i++)
 		put(out, 0, json_string_value(json_array_get(errors, i)));
 	list(out, story, "answer", NULL, 0);
 	write_when(out, story);
@@ -242,7 +248,7 @@ static bool fits(const json_t *story)
 	return lines <= STORY_LINES;
 }
 
-/* The page begins with the errors.  It repeats only one that may have been cut short there. */
+/* The page has the errors on top.  It repeats only one that may have been cut short there. */
 static void quotes_drop(json_t *story)
 {
 	json_t *items = json_object_get(story, "seen");
