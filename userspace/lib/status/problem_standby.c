@@ -224,8 +224,6 @@ void problem_find_standbys(const struct problem_search *search)
 	const json_t *package, *node;
 	size_t i, k;
 
-	if (!search->reports)
-		return;
 	find_rolling(search);
 	find_synced(search);
 	json_array_foreach(json_object_get(search->own, "nodes"), i, node)
