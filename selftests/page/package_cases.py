@@ -92,7 +92,8 @@ def no_replica_ready(cluster):
 @case(YES)
 def package_stranded(cluster):
     web(cluster, "n1", monitored_subnets=[{"name": "192.0.2.0"}])
-    cluster.nodes[0]["subnets"] = [{"name": "192.0.2.0", "status": "down"}]
+    for node in cluster.nodes:
+        node["subnets"] = [{"name": "192.0.2.0", "status": "down"}]
 
 
 @case(STUCK)

@@ -438,13 +438,40 @@ bool problem_needs_node(const json_t *package, const char *name)
 	return !base_json_is(package, "state", "running") || lacks_failover(package);
 }
 
+static bool has_other_node(const struct problem_search *search, const json_t *package)
+{
+	const json_t *node;
+	size_t at;
+
+	json_array_foreach(json_object_get(package, "nodes"), at, node)
+		if (!base_json_is(package, "node", name_of(node)) &&
+		    problem_may_take(search, package, name_of(node)))
+			return base_json_flag(package, "auto_run") && !lacks_failover(package);
+	return false;
+}
+
+/* Does it stay on @node? One with an anchor leaves only if the last anchor lacks something, too. */
+static bool stays(const struct problem_search *search, const json_t *package, const json_t *node)
+{
+	const json_t *packages = json_object_get(search->status, "packages");
+
+	for (size_t left = json_array_size(packages); left-- && has_other_node(search, package);) {
+		const char *anchor = anchor_of(search, package);
+
+		if (!anchor)
+			return !problem_lack(package, node, false);
+		package = base_json_named(packages, anchor);
+	}
+	return true;
+}
+
 static void find_stranded(const struct problem_search *search, const json_t *package)
 {
 	const char *node = base_json_text(package, "node");
 	const char *lack = problem_lack(package, problem_node(search, node), false);
 	bool primary = json_object_get(package, "primary_of");
 
-	if (lack && !json_object_get(package, "instances"))
+	if (lack && !is_multi_node(package) && stays(search, package, problem_node(search, node)))
 		problem_add(search, primary && problem_needs_node(package, node) ?
 			    "primary_stranded" : "package_stranded",
 			    base_json_text(package, "name"), lack, node);
