@@ -43,6 +43,11 @@ void clconfd_call_clear(struct clconfd_call *call)
 	json_decref(call->result);
 }
 
+static void share(struct clconfd_sender *sender)
+{
+	clconfd_sender_share(sender, clconfd_flights_are_due(sender));
+}
+
 static bool stays_sender(bool member, bool other_member, bool other_sender)
 {
 	static const struct clconfd daemon = { .options.node = "n1" };
@@ -57,7 +62,7 @@ static bool stays_sender(bool member, bool other_member, bool other_sender)
 
 	states = json_pack("{s:{s:b, s:b}, s:{s:b, s:b}}", "n1", "member", member, "sender", true,
 			   "n2", "member", other_member, "sender", other_sender);
-	clconfd_sender_share(&sender);
+	share(&sender);
 	stays = sender.book;
 	clconfd_sender_resign(&sender);
 	json_decref(sender.missed);
@@ -88,7 +93,7 @@ static void split_end(struct clconfd_sender *sender, struct clconfd *daemon, con
 		.book = json_pack("{s:[{s:{}}]}", "outbox", ALERT_MAIL),
 	};
 	states = json_pack("{s:{s:b}}", self, "sender", true);
-	clconfd_sender_share(sender);
+	share(sender);
 	assert_non_null(sender->book);
 	json_decref(states);
 	states = json_pack("{s:{s:b}, s:{s:b}}", "n1", "sender", true, "n2", "sender", true);
@@ -111,7 +116,7 @@ static void the_second_sender_yields_before_it_delivers_or_stores(void **state)
 	static struct clconfd daemon;
 
 	split_end(&sender, &daemon, "n2");
-	clconfd_sender_share(&sender);
+	share(&sender);
 	assert_null(sender.book);
 	assert_int_equal(stored, 0);
 	split_free(&sender);
@@ -123,13 +128,30 @@ static void the_first_sender_stores_until_the_second_has_yielded(void **state)
 	static struct clconfd daemon;
 
 	split_end(&sender, &daemon, "n1");
-	clconfd_sender_share(&sender);
+	share(&sender);
 	json_object_clear(json_object_get(states, "n2"));
-	clconfd_sender_share(&sender);
+	share(&sender);
 	assert_int_equal(stored, 4);
-	clconfd_sender_share(&sender);
+	share(&sender);
 	assert_int_equal(stored, 4);
 	assert_non_null(sender.book);
+	split_free(&sender);
+}
+
+/* Each question to a node whose cmclconfd hangs would stop the thread for seconds. */
+static void a_delivery_under_way_asks_no_missed_node(void **state)
+{
+	struct clconfd_sender sender;
+	static struct clconfd daemon;
+
+	split_end(&sender, &daemon, "n1");
+	json_object_del(states, "n2");
+	sem_init(&sender.wake, 0, 0);
+	clconfd_flights_start(&sender);
+	sem_wait(&sender.wake);
+	share(&sender);
+	assert_int_equal(stored, 0);
+	clconfd_flights_collect(&sender);
 	split_free(&sender);
 }
 
@@ -140,6 +162,7 @@ int main(void)
 		cmocka_unit_test(a_sender_outside_yields_to_a_new_cluster),
 		cmocka_unit_test(the_second_sender_yields_before_it_delivers_or_stores),
 		cmocka_unit_test(the_first_sender_stores_until_the_second_has_yielded),
+		cmocka_unit_test(a_delivery_under_way_asks_no_missed_node),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

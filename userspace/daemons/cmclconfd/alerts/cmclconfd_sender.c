@@ -226,8 +226,10 @@ static void find_news(struct clconfd_sender *sender)
 /* The other nodes have a message before it is delivered, and learn at once that it was. */
 static void turn(struct clconfd_sender *sender, u64 *pause_ns)
 {
+	bool delivers;
+
 	clconfd_flights_collect(sender);
-	clconfd_sender_share(sender);
+	clconfd_sender_share(sender, false);
 	sender->ready = look(sender, pause_ns);
 	if (!sender->ready && !sender->flights)
 		clconfd_sender_resign(sender);
@@ -242,8 +244,10 @@ static void turn(struct clconfd_sender *sender, u64 *pause_ns)
 	if (!sender->book)
 		return;
 	find_news(sender);
-	clconfd_sender_share(sender);
-	clconfd_flights_start(sender);
+	delivers = clconfd_flights_are_due(sender);
+	clconfd_sender_share(sender, delivers);
+	if (delivers)
+		clconfd_flights_start(sender);
 }
 
 static void *run(void *arg)

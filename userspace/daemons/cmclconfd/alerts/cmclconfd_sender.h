@@ -62,11 +62,14 @@ void clconfd_sender_resign(struct clconfd_sender *sender);
 /*
  * Gives a changed book to all nodes, and an unchanged one to the nodes that have missed it.
  * Resigns if an earlier node is a sender, too, or if others have formed a cluster meanwhile.
+ * @delivers: a delivery is about to begin
  */
-void clconfd_sender_share(struct clconfd_sender *sender);
+void clconfd_sender_share(struct clconfd_sender *sender, bool delivers);
 
 /* ---- cmclconfd_sender_flight.c ---- */
 
+/* Would clconfd_flights_start() begin one? */
+bool clconfd_flights_are_due(const struct clconfd_sender *sender);
 /* Begins the deliveries that are due, each in a thread. */
 void clconfd_flights_start(struct clconfd_sender *sender);
 /* Notes those that have ended in the book. */

@@ -31,15 +31,28 @@ static void fly(void *arg)
 	sem_post(&sender->wake);
 }
 
-static bool may_start(const struct clconfd_sender *sender, const char *id, const char *channel)
+static bool may_start(const struct clconfd_sender *sender, const json_t *entry, const char *channel)
 {
+	const char *id = base_json_text(json_object_get(entry, "message"), "id");
 	unsigned int count = 0;
 
 	for (const struct clconfd_flight *flight = sender->flights; flight; flight = flight->next)
 		if (flight->channel == channel &&
 		    (!strcmp(flight->id, id) || ++count == FLIGHTS_MAX))
 			return false;
-	return true;
+	return alert_outbox_is_due(entry, channel, time(NULL));
+}
+
+bool clconfd_flights_are_due(const struct clconfd_sender *sender)
+{
+	const json_t *entry;
+	size_t at;
+
+	json_array_foreach(json_object_get(sender->book, "outbox"), at, entry)
+		for (size_t i = 0; i < sizeof(channels) / sizeof(channels[0]); i++)
+			if (may_start(sender, entry, channels[i]))
+				return true;
+	return false;
 }
 
 /* This node tries first. It may be the one that cannot reach the server, so the others follow. */
@@ -60,11 +73,8 @@ static void start(struct clconfd_sender *sender, const json_t *entry, const char
 {
 	const json_t *message = json_object_get(entry, "message");
 	size_t tries = (size_t)base_json_int(json_object_get(entry, channel), "tries");
-	struct clconfd_flight *flight;
+	struct clconfd_flight *flight = calloc(1, sizeof(*flight));
 
-	if (!may_start(sender, base_json_text(message, "id"), channel))
-		return;
-	flight = calloc(1, sizeof(*flight));
 	if (!flight)
 		return;
 	flight->sender = sender;
@@ -94,7 +104,7 @@ void clconfd_flights_start(struct clconfd_sender *sender)
 
 	json_array_foreach(json_object_get(sender->book, "outbox"), at, entry)
 		for (size_t i = 0; i < sizeof(channels) / sizeof(channels[0]); i++)
-			if (alert_outbox_is_due(entry, channels[i], time(NULL)))
+			if (may_start(sender, entry, channels[i]))
 				start(sender, entry, channels[i]);
 }
 

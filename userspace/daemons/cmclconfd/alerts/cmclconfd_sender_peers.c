@@ -210,19 +210,7 @@ static void put(struct clconfd_sender *sender, const json_t *wanted)
 		clconfd_sender_resign(sender);
 }
 
-static bool has_delivery_due(const json_t *book)
-{
-	const json_t *entry;
-	size_t at;
-
-	json_array_foreach(json_object_get(book, "outbox"), at, entry)
-		if (alert_outbox_is_due(entry, ALERT_MAIL, time(NULL)) ||
-		    alert_outbox_is_due(entry, ALERT_COMMAND, time(NULL)))
-			return true;
-	return false;
-}
-
-void clconfd_sender_share(struct clconfd_sender *sender)
+void clconfd_sender_share(struct clconfd_sender *sender, bool delivers)
 {
 	json_int_t epoch = base_json_int(json_object_get(sender->status, "cluster"), "epoch");
 	json_t *book = sender->book;
@@ -235,7 +223,7 @@ void clconfd_sender_share(struct clconfd_sender *sender)
 	if (json_equal(book, sender->shared)) {
 		/* A node that was out of reach may be telling the same. */
 		if (json_array_size(sender->missed) &&
-		    (base_clock_ns() >= sender->again_ns || has_delivery_due(book)))
+		    (delivers || base_clock_ns() >= sender->again_ns))
 			put(sender, sender->missed);
 		return;
 	}
