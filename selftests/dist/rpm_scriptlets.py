@@ -121,7 +121,7 @@ class Steps:
         """a member refuses the removal"""
         before = self.daemons()
         said = self.run(f"! {RPM} -e tocsin tocsin-dkms tocsin-qs")
-        true("cmhaltnode -f" in said, said)
+        true("tocsin stop -f" in said, said)
         self.run("rpm -V --nodeps tocsin tocsin-dkms tocsin-qs")
         self.check_module(1)
         equal((self.daemons(), self.enabled()), (before, ENABLED))

@@ -100,4 +100,4 @@ def check_scriptlets(package):
                 "$module load", "advice load relabel")
     true("&& /usr/libexec/tocsin/selinux-module load &&" in said, said)
     said = play(package, "policy; old; mkdir -p /run/systemd/system; ! $module load", "")
-    true("cmhaltnode -f" in said, said)
+    true("tocsin stop -f" in said, said)

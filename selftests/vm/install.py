@@ -149,7 +149,7 @@ class Install:
         """A reinstallation runs the maintainer scripts as an upgrade does."""
         before = self.n2.run(DAEMONS).out
         said = self._type([self.n2], "apt remove tocsin-dkms", code=100)
-        check("cmhaltnode -f" in said, said)
+        check("tocsin stop -f" in said, said)
         said = self._type([self.n2], "dpkg -i tocsin_*.deb && test -e $(modinfo -n tocsin)")
         check(self.n2.run(DAEMONS).out == before, "a daemon was restarted")
         self._served_by(self.n2)

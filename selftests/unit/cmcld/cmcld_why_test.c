@@ -190,7 +190,7 @@ static void results_name_node_package_and_log(void **state)
 	a = (struct pkg_action){ .result = PKG_E_RUNNING, .node = 2 };
 	answers(&a, "web: the package is running already, node n2");
 	a = (struct pkg_action){ .result = PKG_E_HALTING, .package = UINT16_MAX };
-	answers(&a, "the cluster is being halted; if cmhaltcl has ended, run tocsin start "
+	answers(&a, "the cluster is being halted; if that was interrupted, run tocsin start "
 		"--cluster on a member to let packages start, or tocsin stop --cluster -f to "
 		"finish");
 }

@@ -265,7 +265,7 @@ static void op_install(struct ipc_request *request, json_t *args, void *arg)
 	if (!clconfd_args(request, args, "{s:s}", "id", &id))
 		return;
 	if (daemon->active[0]) {
-		ipc_reply_error(request, EBUSY, "another cmapplyconf on this node is running");
+		ipc_reply_error(request, EBUSY, "this node is making another change already");
 		return;
 	}
 	if (!clconfd_upload_take_copy(&job, id))

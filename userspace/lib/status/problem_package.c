@@ -263,7 +263,7 @@ static void find_halted(const struct problem_search *search, const json_t *packa
 			    .why = base_json_text(package, "waits"));
 	else if (is_cluster_halt(package))
 		problem_add(search, "package_down", name, .why = obstacle_of(package, why),
-			    .remedy = "If cmhaltcl was interrupted, start the cluster again.",
+			    .remedy = "If the cluster's halt was interrupted, start it again.",
 			    .command = "tocsin start --cluster");
 	else
 		add_down(search, package);

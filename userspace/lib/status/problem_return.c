@@ -20,7 +20,10 @@ const json_t *problem_kept_out(const struct problem_search *search, const char *
 	return conflict_in(search->status, name) ?: conflict_in(search->own, name);
 }
 
-/* cmhaltcl works only on a member, and cmruncl starts nothing if one of its nodes is away. */
+/*
+ * cmhaltcl works only on a member, and cmruncl starts nothing if one of its nodes is away. That
+ * member may have release 0.6, whose verbs lack --cluster.
+ */
 static void restart_print(const struct problem_search *search, const char *member,
 			  char command[COMMAND_MAX])
 {

@@ -103,7 +103,7 @@ const struct problem_row problem_table[] = {
 	  "The members run with different configurations",
 	  "Check TCP port 5302 between the nodes, and read why {node} does not catch up.",
 	  "cmreadlog",
-	  "A member runs with an older generation of the configuration. During cmapplyconf this "
+	  "A member runs with an older generation of the configuration. During tocsin apply this "
 	  "passes in seconds." },
 
 	/* ---- nodes ---- */
@@ -202,10 +202,10 @@ const struct problem_row problem_table[] = {
 	  "It is not known whether this member could start its packages, or what other problems "
 	  "it has. The configuration cannot be changed." },
 	{ "node_differs", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
-	  "{object} differs in what cmsync has copied",
+	  "{object} differs in what tocsin copy has copied",
 	  "Run tocsin copy with that path on the node that has the right version; or tocsin copy "
 	  "--forget, if each node may have its own.", "",
-	  "A path that was once given to cmsync is no longer the same on the members." },
+	  "A path that was once given to tocsin copy is no longer the same on the members." },
 	{ "timer_not_armed", PROBLEM_CRITICAL, "node", TAKEOVER_DOUBTFUL, 0,
 	  "The safety timer of {object} is not armed", "Read why on {object}.",
 	  "journalctl -t cmcld",
@@ -519,7 +519,7 @@ const struct problem_row problem_table[] = {
 	  "Fix this on {part}; tocsin copy on another node copies a missing script. Then check "
 	  "again.",
 	  "tocsin check",
-	  "The checks of cmcheckconf, which each member runs by itself, have found an error: a "
+	  "The checks of tocsin check, which each member runs by itself, have found an error: a "
 	  "missing script, a disk that is not visible, a missing unit, or the like. Or the "
 	  "package's last start on that node has failed." },
 	{ "standby_differs", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,

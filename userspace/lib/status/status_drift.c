@@ -172,7 +172,7 @@ static void trees_sort(struct sorting *sorting, const struct side *own, const st
 	}
 }
 
-/* @package: "" for files of no package */
+/* The other node may have release 0.6, which lacks tocsin copy. @package: "" for files of none */
 static json_t *behind_pack(const char *package, const struct paths *behind, json_int_t count,
 			   const struct side *own, const struct side *model)
 {

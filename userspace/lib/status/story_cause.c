@@ -289,7 +289,7 @@ static void guess_lost(struct story_case *c, bool gasp, bool alive)
 			  c->lost);
 	else if (gasp)
 		story_say(c, "guess", "A panic, a reset by its safety timer, or a shutdown without "
-			  "cmhaltnode: its last messages and its crash dump tell which.");
+			  "tocsin stop: its last messages and its crash dump tell which.");
 	else if (booted_since(c))
 		story_say(c, "guess", "%s has rebooted and left no last words: it lost power, was "
 			  "reset, or hung so badly that it could write nothing.",

@@ -334,8 +334,8 @@ static void arbiter_tell(const struct clconfd_party *party, json_t *notes)
 	if (arbiter &&
 	    clconfd_arbiter_generation(clconfd_of(party->job), party->old, generation) < generation)
 		json_array_append_new(notes, utf8_sprintf(
-			"the %s has not noted this change, so cmruncl --powered-off on an absent "
-			"node could start with the old configuration", arbiter));
+			"the %s has not noted this change, so a start with --powered-off on an "
+			"absent node could use the old configuration", arbiter));
 }
 
 /* @call: has the outcome of a ping */

@@ -266,8 +266,8 @@ static void obstacle_print(struct clconfd_party *party, const struct membership 
 	else if (party->retimes)
 		base_str_print(text, CLCONFD_TEXT_MAX, "a change of MEMBER_TIMEOUT, "
 			       "HEARTBEAT_INTERVAL or TOC_MARGIN needs all nodes, because after "
-			       "cmruncl --powered-off an absent node would wait by the old values; "
-			       "leave this change out, or remove the absent nodes first");
+			       "a start with --powered-off an absent node would wait by the old "
+			       "values; leave this change out, or remove the absent nodes first");
 	else if (silent)
 		base_str_print(text, CLCONFD_TEXT_MAX, "node %s still counts as a member, and "
 			       "could go on with the old configuration; if the cluster has a "

@@ -224,7 +224,7 @@ void clconfd_resolve_now(struct clconfd *daemon)
 	err = clconfd_store_staged(daemon, &staged, NULL, NULL);
 	if (err == -EINVAL) {
 		base_log(BASE_LOG_ERROR, "%s is damaged: removed; if cmcld then reports an old "
-			 "generation, run cmapplyconf again",
+			 "generation, make that change again",
 			 clconfd_etc(daemon, "cmclconfig.staged"));
 		clconfd_store_abort(daemon);
 	}

@@ -162,7 +162,8 @@ static int conf_load(const char *path, bool staged, struct conf *conf,
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "%s: %s", path, reason);
 	else if (err && staged)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "its running cmcld is too old (%s); "
-			       "upgrade the node, then run cmhaltnode and cmrunnode", reason);
+			       "upgrade the node, then run tocsin stop -f %s and tocsin start %s",
+			       reason, base_host_name(), base_host_name());
 	else if (err)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 			       "%s: %s; copy the file from another node of the cluster",

@@ -96,7 +96,7 @@ static void report(struct cmcld_resolver *resolver, bool found, const char *name
 		cmcld_log(LOG_NOTICE, "The address of the quorum server can be looked up again");
 	else
 		cmcld_log(LOG_WARNING, "The address of quorum server %s cannot be looked up: %s. "
-			  "The one that cmapplyconf found is used meanwhile; enter it in "
+			  "The one that tocsin apply found is used meanwhile; enter it in "
 			  "/etc/hosts.", name, why);
 }
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include <base/base_option.h>
 #include <member/member.h>
 #include <net/net_member.h>
 
@@ -250,7 +251,8 @@ static void peers_take(struct cmcld_session *session, const struct cmcld_peers *
 	view_tell(session);
 	if (err || qs_err)
 		cmcld_log(LOG_ERR, "Not all connections of the new configuration can be opened: "
-			  "%s. Run cmhaltnode and cmrunnode.", strerror(err ? -err : -qs_err));
+			  "%s. Run tocsin stop -f %s and tocsin start %s.",
+			  strerror(err ? -err : -qs_err), base_host_name(), base_host_name());
 }
 
 /* ---- session thread: what leaves ---- */

@@ -113,7 +113,7 @@ static int attributes_check(struct cmcld_watchdog *watchdog, dev_t device,
 	if (nowayout) {
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 			       "CMCLD_WATCHDOG=%s: once started it cannot be stopped, and this "
-			       "node would be reset after cmhaltnode; load its driver with "
+			       "node would be reset after tocsin stop; load its driver with "
 			       "nowayout=0", watchdog->path);
 		return -EPERM;
 	}

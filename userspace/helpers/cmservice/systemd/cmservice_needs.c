@@ -62,7 +62,7 @@ static void relations_validate(const char *unit, bool strict)
 		const char *other = service_bus_related(unit, ties[i], "tocsin-cm");
 
 		if (*other)
-			service_hazard(false, "%s has %s=%s, so an upgrade or cmhaltnode -d may "
+			service_hazard(false, "%s has %s=%s, so an upgrade or tocsin stop -d may "
 				       "stop it; remove that (see systemctl cat %s)", unit,
 				       ties[i], other, unit);
 	}

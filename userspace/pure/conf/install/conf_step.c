@@ -142,7 +142,7 @@ const char *conf_step_refusal(const struct conf *old, const struct conf *new)
 	if (a->io_extension_ns != b->io_extension_ns || a->heartbeat_port != b->heartbeat_port)
 		return "CONFIGURED_IO_TIMEOUT_EXTENSION and HEARTBEAT_PORT need the cluster down";
 	if (!conf_timing_compatible(conf_timing_get(old), conf_timing_get(new)))
-		return "its timing is more than one step away; run cmapplyconf again";
+		return "its timing is more than one step away; run tocsin apply again";
 	for (u16 i = 0; i < b->node_count && !why; i++)
 		why = node_refusal(old, new, &b->node[i]);
 	if (!why && conf_path_count(old) && !conf_step_paths_kept(old, new))

@@ -454,8 +454,8 @@ const char *pkg_result_name(enum pkg_result result)
 			"behind: read its log, then tocsin stop to try again",
 		[PKG_E_RUN_FAILED] = "the package did not start: read its log",
 		[PKG_E_HAS_PACKAGES] = "packages are running: halt them first, or use -f",
-		[PKG_E_HALTING] = "the cluster is being halted; if cmhaltcl has ended, run tocsin "
-			"start --cluster on a member to let packages start, or tocsin stop "
+		[PKG_E_HALTING] = "the cluster is being halted; if that was interrupted, run "
+			"tocsin start --cluster on a member to let packages start, or tocsin stop "
 			"--cluster -f to finish",
 		[PKG_E_CANCELLED] = "a conflicting request superseded it",
 		[PKG_E_TYPE] = "its package_type does not allow that: a multi-node package does "

@@ -3,6 +3,8 @@
 
 #include <stdlib.h>
 
+#include <base/base_option.h>
+
 #include "cmcld_asked.h"
 #include "cmcld_log.h"
 #include "cmcld_job_state.h"
@@ -130,9 +132,9 @@ static void could_not_leave(int code, const char *text)
 		cmcld_log(LOG_NOTICE, "This node has already left the cluster: %s", text);
 	else
 		cmcld_log(LOG_CRIT, "This node could not leave cleanly and stays a member: %s. "
-			  "systemd waits for it. After fixing the cause, run cmhaltnode -f. To "
-			  "force it, which resets this node: systemctl kill -s KILL tocsin-cmcld",
-			  text);
+			  "systemd waits for it. After fixing the cause, run tocsin stop -f %s. "
+			  "To force it, which resets this node: systemctl kill -s KILL "
+			  "tocsin-cmcld", text, base_host_name());
 }
 
 static json_t *result_json(const struct cmcld_job *job, const char *text)

@@ -194,7 +194,7 @@ bool cmcld_amend_request(struct cmcld *cmcld, const struct cmcld_request *reques
 
 	if (request->op == CMCLD_OP_DETACH && cmcld->amend->stage != OVER) {
 		reply.code = EBUSY;
-		base_str_print(reply.text, sizeof(reply.text), "cmapplyconf --now is changing "
+		base_str_print(reply.text, sizeof(reply.text), "tocsin apply --now is changing "
 			       "package %s; try again afterwards", cmcld->amend->package);
 	} else if (request->op != CMCLD_OP_AMEND) {
 		return false;
