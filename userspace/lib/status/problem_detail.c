@@ -135,7 +135,7 @@ static const struct detail details[] = {
 	  "shows why an agent could not be stopped." },
 	{ "address_conflict",
 	  "A conflict does not delay the package's start, and is detected only on Ethernet. The "
-	  "problem ends 30 s after the other machine's last claim." },
+	  "problem ends 30 to 40 s after the other machine's last claim." },
 	{ "address_missing",
 	  "IPv6 addresses vanish with their link, and all addresses when systemd-networkd restarts "
 	  "without KeepConfiguration=static. The package does not move." },
@@ -164,9 +164,9 @@ static const struct detail details[] = {
 	{ "guest_medium_missing",
 	  "The cluster inserts the medium when its file appears." },
 	{ "standby_not_ready",
-	  "Each member repeats the checks about once a minute, and soon after a change. A failover "
-	  "tries such a node last. After you have added a drop-in outside /etc, run systemctl "
-	  "daemon-reload." },
+	  "Each member repeats the checks soon after a change, and every 20 to 80 s, each time "
+	  "with the disks of up to 16 packages. A failover tries such a node last. After you have "
+	  "added a drop-in outside /etc, run systemctl daemon-reload." },
 	{ "standby_differs",
 	  "A failover does not wait for that. Units are compared only in /etc/systemd/system, and "
 	  "compiled programs and agents only if sync_path names them. A file above 16 MiB is "
