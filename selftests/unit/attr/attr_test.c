@@ -105,8 +105,8 @@ static void configure(const char *package)
 		agent = "ocf:a:b";
 	else if (package && !strcmp(package, "guest"))
 		agent = "ocf:tocsin:guest\nocf_param domain=g1";
-	snprintf(text, sizeof(text), "package_name %s\nnode_name a\nservice_name s\nocf_agent %s\n",
-		 package ?: "", agent);
+	snprintf(text, sizeof(text), "package_name %s\nnode_name a\nnode_name b\nnode_name c\n"
+		 "service_name s\nocf_agent %s\n", package ?: "", agent);
 	if (package)
 		assert_int_equal(conf_parse_package(conf, text, strlen(text), 1, report), 0);
 	conf->cluster.node_count = conf->package[0].node_count = NODES;

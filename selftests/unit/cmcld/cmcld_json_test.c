@@ -351,7 +351,8 @@ static void named_packages_come_with_those_tied_to_them(void **state)
 	struct conf *conf = world->conf;
 
 	for (; conf->package_count < 5; conf->package_count++)
-		conf->package[conf->package_count].name[0] = (char)('a' + conf->package_count - 1);
+		package_by_hand(conf, conf->package_count)->name[0] =
+			(char)('a' + conf->package_count - 1);
 	conf->package[1].placement.dependency_count = 1;
 	conf->package[1].placement.dependency[0].package = 2;
 	conf->package[4].placement.after_count = 1;

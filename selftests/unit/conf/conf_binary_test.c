@@ -189,6 +189,34 @@ static void test_lists_full(void **state)
 	case_free(run);
 }
 
+/* The list of node_name * is filled only by the check, when later packages have their lists. */
+static void test_all_nodes_between_lists(void **state)
+{
+	static const char *const files[] = {
+		"package_name every\nnode_name *\n", "package_name implied\n",
+		"package_name one\nnode_name %s\nstart_after every\n",
+	};
+	struct conf_case *run = good_case("good-small.case");
+	const struct conf_node *last = &run->conf->cluster.node[run->conf->cluster.node_count - 1];
+	const struct conf_package *added = &decoded->package[run->conf->package_count];
+	char text[200];
+
+	for (u16 i = 0; i < 3; i++)
+		conf_parse_package(run->conf, text,
+				   (size_t)snprintf(text, sizeof(text), files[i], last->name), 1,
+				   run->report);
+	assert_int_equal(conf_check(run->conf, run->report), 0);
+	conf_copy(decoded, run->conf);
+	for (u16 i = 0; i < 2; i++) {
+		assert_int_equal(added[i].node_count, decoded->cluster.node_count);
+		for (u16 k = 0; k < added[i].node_count; k++)
+			assert_int_equal(added[i].node[k].id, decoded->cluster.node[k].id);
+	}
+	assert_int_equal(added[2].node[0].id, last->id);
+	case_free(run);
+	assert_string_equal(added[2].placement.after[0].name, "every");
+}
+
 static void test_file_is_decoded_once(void **state)
 {
 	struct conf_case *run = good_case("good-small.case");
@@ -317,6 +345,7 @@ int main(void)
 		cmocka_unit_test(test_missing_record_is_default),
 		cmocka_unit_test(test_stored_sums),
 		cmocka_unit_test(test_lists_full),
+		cmocka_unit_test(test_all_nodes_between_lists),
 		cmocka_unit_test(test_file_is_decoded_once),
 		cmocka_unit_test(test_no_room),
 		cmocka_unit_test(test_largest),

@@ -319,7 +319,7 @@ struct conf_pev {
  * @run_script, @halt_script: control scripts; 0 for a package that is made of modules
  * @stored_sum: a checksum of its records and those of the cluster, as conf_decode() has read them;
  *	0 after conf_copy() or conf_check(), whose callers may change the package
- * @service, @address, @monitored, @pev, @policy: point into the conf_lists of its configuration
+ * @node, @service, @address, @monitored, @pev, @policy: point into its configuration's conf_lists
  */
 struct conf_package {
 	char name[CONF_NAME_MAX + 1];
@@ -353,36 +353,47 @@ struct conf_package {
 	u8 policy_count;
 	u8 unread;			/* CONF_UNREAD_ */
 	u64 stored_sum;
+	struct conf_package_node *node;
 	struct conf_service *service;
 	struct conf_package_address *address;
 	struct conf_monitored_subnet *monitored;
 	struct conf_pev *pev;
 	struct conf_policy *policy;
-	struct conf_package_node node[CONF_NODES_MAX];
 	struct conf_package_placement placement;
 	struct conf_place place;
 };
 
 /* Calls DO(NAME, the most entries of one package) for each list in struct conf_lists. */
 #define CONF_LISTS_EACH(DO) \
+	DO(node, CONF_NODES_MAX) \
 	DO(service, CONF_SERVICES_MAX) \
 	DO(address, CONF_PKG_ADDRESSES_MAX) \
 	DO(monitored, CONF_PKG_SUBNETS_MAX) \
 	DO(pev, CONF_PEVS_MAX) \
-	DO(policy, CONF_PKG_POLICIES_MAX)
+	DO(policy, CONF_PKG_POLICIES_MAX) \
+	DO(placement.dependency, CONF_DEPENDENCIES_MAX) \
+	DO(placement.after, CONF_AFTER_MAX) \
+	DO(placement.preference, CONF_PREFERENCES_MAX)
 /* The installed packages, and the files that replace all of them. */
 #define CONF_LISTS_PACKAGES	(2 * (CONF_PACKAGES_MAX + 1))
 
 /*
  * The lists of all packages, one package after the other. Most packages have short ones, and each
  * page that a configuration touches costs more time than the decoding of its content.
+ * @node: begins with room for the one list that all packages with node_name * share
  */
 struct conf_lists {
+	struct conf_package_node node[CONF_LISTS_PACKAGES * CONF_NODES_MAX];
 	struct conf_service service[CONF_LISTS_PACKAGES * CONF_SERVICES_MAX];
 	struct conf_package_address address[CONF_LISTS_PACKAGES * CONF_PKG_ADDRESSES_MAX];
 	struct conf_monitored_subnet monitored[CONF_LISTS_PACKAGES * CONF_PKG_SUBNETS_MAX];
 	struct conf_pev pev[CONF_LISTS_PACKAGES * CONF_PEVS_MAX];
 	struct conf_policy policy[CONF_LISTS_PACKAGES * CONF_PKG_POLICIES_MAX];
+	struct {
+		struct conf_dependency dependency[CONF_LISTS_PACKAGES * CONF_DEPENDENCIES_MAX];
+		struct conf_after after[CONF_LISTS_PACKAGES * CONF_AFTER_MAX];
+		struct conf_preference preference[CONF_LISTS_PACKAGES * CONF_PREFERENCES_MAX];
+	} placement;
 };
 
 /**
@@ -410,7 +421,10 @@ struct conf {
 	u32 pool_used;
 	u32 item_used;
 	struct {
-		u32 service, address, monitored, pev, policy;
+		u32 node, service, address, monitored, pev, policy;
+		struct {
+			u32 dependency, after, preference;
+		} placement;
 	} lists_used;
 	struct conf_item item[2 * CONF_ITEMS_MAX];	/* as the pool: see CONF_POOL_SIZE */
 	char pool[CONF_POOL_SIZE];

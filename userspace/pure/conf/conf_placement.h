@@ -119,14 +119,16 @@ struct conf_node_placement {
 	u32 capacity[CONF_CAPACITIES_MAX];
 };
 
-/* @weight: derived, in the order of the cluster's capacities */
+/**
+ * struct conf_package_placement
+ * @dependency, @after, @preference: point into the conf_lists of its configuration
+ * @weight: derived, in the order of the cluster's capacities
+ */
 struct conf_package_placement {
-	u8 dependency_count;
-	struct conf_dependency dependency[CONF_DEPENDENCIES_MAX];
-	u8 after_count;
-	struct conf_after after[CONF_AFTER_MAX];
-	u8 preference_count;
-	struct conf_preference preference[CONF_PREFERENCES_MAX];
+	u8 dependency_count, after_count, preference_count;
+	struct conf_dependency *dependency;
+	struct conf_after *after;
+	struct conf_preference *preference;
 	struct conf_amounts weights;
 	u32 weight[CONF_CAPACITIES_MAX];
 };

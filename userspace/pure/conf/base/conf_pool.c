@@ -35,7 +35,7 @@ void conf_init(struct conf *conf)
 	conf->pool_full = false;
 	conf->item_used = 0;
 	conf->item_full = false;
-	memset(&conf->lists_used, 0, sizeof(conf->lists_used));
+	conf->lists_used = (typeof(conf->lists_used)){ .node = CONF_NODES_MAX };
 }
 
 static void range_copy(struct conf *to, const struct conf *from, const void *start, const void *end)

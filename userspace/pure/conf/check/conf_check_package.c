@@ -43,6 +43,7 @@ static void take_all_nodes(struct check *check)
 	const struct conf_cluster *cluster = &check->conf->cluster;
 	struct conf_package *package = check->package;
 
+	package->node = check->conf->lists.node;
 	package->node_count = cluster->node_count;
 	for (u16 i = 0; i < cluster->node_count; i++) {
 		struct conf_package_node *node = &package->node[i];

@@ -88,7 +88,7 @@ static int add_amount(struct conf_amounts *list, const char *name, struct conf_p
 	return 0;
 }
 
-static int add_dependency(struct conf_package_placement *own, const char *name,
+static int add_dependency(struct conf *conf, struct conf_package_placement *own, const char *name,
 			  struct conf_place place, void **open)
 {
 	struct conf_dependency *dependency;
@@ -99,13 +99,15 @@ static int add_dependency(struct conf_package_placement *own, const char *name,
 	if (own->dependency_count == CONF_DEPENDENCIES_MAX)
 		return -ENOSPC;
 	dependency = &own->dependency[own->dependency_count++];
+	conf->lists_used.placement.dependency++;
 	*dependency = (struct conf_dependency){ .place = place };
 	memcpy(dependency->name, name, CONF_LABEL_SIZE);
 	*open = dependency;
 	return 0;
 }
 
-static int add_after(struct conf_package_placement *own, const char *name, struct conf_place place)
+static int add_after(struct conf *conf, struct conf_package_placement *own, const char *name,
+		     struct conf_place place)
 {
 	struct conf_after *after;
 
@@ -115,13 +117,14 @@ static int add_after(struct conf_package_placement *own, const char *name, struc
 	if (own->after_count == CONF_AFTER_MAX)
 		return -ENOSPC;
 	after = &own->after[own->after_count++];
+	conf->lists_used.placement.after++;
 	*after = (struct conf_after){ .place = place };
 	memcpy(after->name, name, CONF_LABEL_SIZE);
 	return 0;
 }
 
-static int add_preference(struct conf_package_placement *own, const char *name, bool away,
-			  struct conf_place place)
+static int add_preference(struct conf *conf, struct conf_package_placement *own, const char *name,
+			  bool away, struct conf_place place)
 {
 	struct conf_preference *preference;
 
@@ -131,6 +134,7 @@ static int add_preference(struct conf_package_placement *own, const char *name, 
 	if (own->preference_count == CONF_PREFERENCES_MAX)
 		return -ENOSPC;
 	preference = &own->preference[own->preference_count++];
+	conf->lists_used.placement.preference++;
 	*preference = (struct conf_preference){ .away = away, .place = place };
 	memcpy(preference->name, name, CONF_LABEL_SIZE);
 	return 0;
@@ -168,13 +172,13 @@ int conf_placing_add(struct conf_cursor *cursor, const struct conf_keyword *keyw
 	case CONF_TAG_WEIGHT:
 		return add_amount(&package->placement.weights, name, place, open);
 	case CONF_TAG_START_AFTER:
-		return add_after(&package->placement, name, place);
+		return add_after(cursor->conf, &package->placement, name, place);
 	case CONF_TAG_PREFER_WITH:
 	case CONF_TAG_PREFER_AWAY:
-		return add_preference(&package->placement, name,
+		return add_preference(cursor->conf, &package->placement, name,
 				      keyword->tag == CONF_TAG_PREFER_AWAY, place);
 	default:
-		return add_dependency(&package->placement, name, place, open);
+		return add_dependency(cursor->conf, &package->placement, name, place, open);
 	}
 }
 

@@ -220,9 +220,10 @@ static int add_monitor(struct conf_cursor *cursor, const struct conf_value *valu
 
 /* ---- lists of a package file ---- */
 
-static int add_package_node(struct conf_package *package, const struct conf_value *value,
+static int add_package_node(struct conf_cursor *cursor, const struct conf_value *value,
 			    struct conf_place place)
 {
+	struct conf_package *package = cursor->at[CONF_SCOPE_PACKAGE];
 	struct conf_package_node *node;
 	bool star = value->length == 1 && value->text[0] == '*';
 
@@ -237,6 +238,7 @@ static int add_package_node(struct conf_package *package, const struct conf_valu
 	if (package->node_count == CONF_NODES_MAX)
 		return -ENOSPC;
 	node = &package->node[package->node_count++];
+	cursor->conf->lists_used.node++;
 	node->id = 0;
 	node->place = place;
 	copy_name(node->name, sizeof(node->name), value->text, value->length);
@@ -409,7 +411,7 @@ static int add_to_list(struct conf_cursor *cursor, const struct conf_keyword *ke
 	case CONF_TAG_PREFER_AWAY:
 		return conf_placing_add(cursor, keyword, value, place);
 	case CONF_TAG_PKG_NODE:
-		return add_package_node(package, value, place);
+		return add_package_node(cursor, value, place);
 	case CONF_TAG_SERVICE:
 		return add_service(cursor, value, place);
 	case CONF_TAG_IP_SUBNET:
