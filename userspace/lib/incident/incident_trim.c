@@ -18,32 +18,47 @@ static void remove_marked(json_t *view)
 	json_object_set_new(view, "facts", kept);
 }
 
-/*
- * Return: how many facts may follow the horizon.
- * @drop_repeats: a node that joins repeats the state of each package
- */
-static size_t capacity(const json_t *views, bool drop_repeats)
+/* A node that joins repeats the state of each package. */
+static void repeats_drop(const json_t *views)
 {
 	json_auto_t *units = json_object();
 	char key[INCIDENT_KEY_MAX];
 	json_t *view, *fact;
-	size_t i, k, most;
+	size_t i, k;
 
 	json_array_foreach(views, i, view) {
 		json_array_foreach(json_object_get(view, "facts"), k, fact) {
 			if (!fact_is(fact, "package-why"))
 				continue;
 			incident_unit_key(fact, key);
-			if (drop_repeats && base_json_flag(view, "continued") &&
-			    !base_json_flag(fact, "old") &&
+			if (base_json_flag(view, "continued") && !base_json_flag(fact, "old") &&
 			    incident_int(units, key) == incident_progress(fact))
 				json_object_set_new(fact, "drop", json_true());
 			incident_int_set(units, key, incident_progress(fact));
 		}
-		if (drop_repeats)
-			remove_marked(view);
+		remove_marked(view);
 	}
-	most = INCIDENT_FACTS + FACTS_PER_UNIT * json_object_size(units);
+}
+
+/* Return: how many facts may follow the horizon. The count ends when there is room for all. */
+static size_t capacity(const json_t *views)
+{
+	json_auto_t *units = json_object();
+	size_t i, k, all = 0, most = INCIDENT_FACTS;
+	char key[INCIDENT_KEY_MAX];
+	json_t *view, *fact;
+
+	json_array_foreach(views, i, view)
+		all += 1 + json_array_size(json_object_get(view, "facts"));
+	json_array_foreach(views, i, view) {
+		json_array_foreach(json_object_get(view, "facts"), k, fact) {
+			if (most >= all)
+				break;
+			if (fact_is(fact, "package-why"))
+				incident_int_set(units, incident_unit_key(fact, key), 0);
+			most = INCIDENT_FACTS + FACTS_PER_UNIT * json_object_size(units);
+		}
+	}
 	return most < FACTS_MAX ? most : FACTS_MAX;
 }
 
@@ -108,10 +123,10 @@ void incident_trim(json_t *record)
 
 	/* Another node may have sent facts that are archived already. */
 	retire_until(views, incident_horizon(record));
-	most = capacity(views, false);
+	most = capacity(views);
 	if (!position_is_before(incident_horizon(record), position_from_end(views, most)))
 		return;
-	capacity(views, true);
+	repeats_drop(views);
 	/* The archive is rebuilt each time, so a quarter of the room is freed at once. */
 	horizon = position_from_end(views, most - most / 4);
 	if (!position_is_before(incident_horizon(record), horizon))
