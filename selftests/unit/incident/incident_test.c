@@ -47,7 +47,7 @@ static json_t *ids_of(int n)
 
 static json_t *everything_told(const json_t *record)
 {
-	struct incident_query query = { .now_us = node[1].wall_us + now_us };
+	struct incident_query query = { .now_us = node[1].wall_us + now_us, .left_down = true };
 	json_t *all = incident_list(record, &query), *incident;
 	size_t at;
 
@@ -55,7 +55,6 @@ static json_t *everything_told(const json_t *record)
 		query.id = base_json_text(incident, "id");
 		json_object_set_new(incident, "case", incident_case(record, &query));
 	}
-	json_object_set_new(all, "left_down", incident_left_down(record));
 	return all;
 }
 

@@ -75,12 +75,14 @@ void incident_trim(json_t *record);
 /*
  * @package, @id: NULL for any; @until_us: 0 for now
  * @recent: leave out the archived incidents that are over, which differ between the nodes
+ * @left_down: add the object "left_down" to the list. It has "run" and "why" for each failover
+ *	package that is down since a failed halt, although nobody had asked for it to be down.
  */
 struct incident_query {
 	const char *package;
 	const char *id;
 	s64 since_us, until_us, now_us;
-	bool recent;
+	bool recent, left_down;
 };
 
 /* Return: the new list of incidents (why-json.rst), or NULL without memory. */
@@ -97,12 +99,6 @@ json_t *incident_list(const json_t *record, const struct incident_query *query);
  * "folded" is true if the record has only the number of some later incidents.
  */
 json_t *incident_case(const json_t *record, const struct incident_query *query);
-
-/*
- * Return: a new object with "run" and "why" for each failover package that is down since a failed
- * halt, although nobody had asked for it to be down.
- */
-json_t *incident_left_down(const json_t *record);
 
 /* Why a package was halted or started, as a clause. @text: that of its record */
 const char *incident_reason(int reason, const char *text);

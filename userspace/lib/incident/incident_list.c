@@ -260,6 +260,29 @@ static json_t *gap_json(const struct fold *fold, s64 since_us, s64 until_us)
 			 "end_us", (json_int_t)fold->gap_end_us);
 }
 
+/* A planned halt was meant to leave it down, unless it was part of a move. */
+static bool is_left_down(const struct outage *outage)
+{
+	const json_t *first = outage->steps.fact[0];
+
+	if (!fact_has(steps_last(&outage->steps), "state", "halt_aborted"))
+		return false;
+	return outage->incident->cause != CAUSE_HALT || fact_node(first, "target") ||
+	       (fact_has(first, "auto_run", "1") && incident_cause_of(first) != CAUSE_CLUSTER_HALT);
+}
+
+static json_t *left_down_json(const struct fold *fold)
+{
+	json_t *packages = json_object();
+
+	for (const struct unit *unit = fold->units; unit; unit = unit->next)
+		if (unit->open && !*unit->instance && is_left_down(unit->open))
+			utf8_object_set_new(packages, unit->name, utf8_pack(
+				"{s:I,s:o}", "run", (json_int_t)fact_number(unit->last, "run"),
+				"why", incident_outage_reason(unit->open)));
+	return packages;
+}
+
 json_t *incident_list(const json_t *record, const struct incident_query *query)
 {
 	s64 since_us, until_us = query->until_us ?: query->now_us;
@@ -282,36 +305,12 @@ json_t *incident_list(const json_t *record, const struct incident_query *query)
 	answer = utf8_pack("{s:I,s:I,s:o,s:o,s:[],s:o*,s:o*}", "since_us", (json_int_t)since_us,
 			   "until_us", (json_int_t)until_us, "incidents", incidents,
 			   "downtime", by_name(sums), "missing", "folded", folded, "gap", gap);
+	if (query->left_down)
+		json_object_set_new(answer, "left_down", left_down_json(&fold));
 	if (!incident_is_member(record))
 		died_add(answer, &fold);
 	incident_fold_free(&fold);
 	return answer;
-}
-
-/* A planned halt was meant to leave it down, unless it was part of a move. */
-static bool is_left_down(const struct outage *outage)
-{
-	const json_t *first = outage->steps.fact[0];
-
-	if (!fact_has(steps_last(&outage->steps), "state", "halt_aborted"))
-		return false;
-	return outage->incident->cause != CAUSE_HALT || fact_node(first, "target") ||
-	       (fact_has(first, "auto_run", "1") && incident_cause_of(first) != CAUSE_CLUSTER_HALT);
-}
-
-json_t *incident_left_down(const json_t *record)
-{
-	json_t *packages = json_object();
-	struct fold fold;
-
-	incident_fold(&fold, record);
-	for (const struct unit *unit = fold.units; unit; unit = unit->next)
-		if (unit->open && !*unit->instance && is_left_down(unit->open))
-			utf8_object_set_new(packages, unit->name, utf8_pack(
-				"{s:I,s:o}", "run", (json_int_t)fact_number(unit->last, "run"),
-				"why", incident_outage_reason(unit->open)));
-	incident_fold_free(&fold);
-	return packages;
 }
 
 /* ---- one case ---- */

@@ -121,7 +121,9 @@ u64 clconfd_record_stamp(void)
 
 json_t *clconfd_record_list(const struct clconfd *daemon)
 {
-	const struct incident_query all = { .now_us = clconfd_record_now_us(), .recent = true };
+	const struct incident_query all = {
+		.now_us = clconfd_record_now_us(), .recent = true, .left_down = true,
+	};
 	const json_t *record = clconfd_record_lock(daemon);
 	json_t *list = shared.fetched == incident_joins(record)
 			       ? incident_list(record, &all)
@@ -154,15 +156,13 @@ void clconfd_record_report(json_t *answer)
 /* ---- following ---- */
 
 /* @id: of the last outage of the whole cluster, or NULL */
-static void report_publish(const struct clconfd *daemon, const char *id)
+static void report_publish(const struct clconfd *daemon, const char *id, const json_t *left_down)
 {
 	json_auto_t *found = id ? clconfd_record_case(daemon, NULL, id) : NULL;
-	json_t *left_down = incident_left_down(clconfd_record_lock(daemon));
 
-	clconfd_record_unlock();
 	pthread_mutex_lock(&shared.report_lock);
 	json_decref(shared.left_down);
-	shared.left_down = left_down;
+	shared.left_down = json_deep_copy(left_down);
 	json_decref(shared.blackout);
 	shared.blackout = !json_object_size(found) ? NULL : utf8_pack(
 		"{s:s,s:I,s:I}", "id", id, "formed_us", base_json_int(found, "over_us"),
@@ -215,34 +215,54 @@ static void ends_note(const struct clconfd *daemon, const struct conf *conf, con
 	}
 }
 
-/* @calm: the last event is some seconds old. Return: an incident is open, or may be. */
-static bool review(const struct clconfd *daemon, const struct conf *conf, bool calm)
+/* Publishes the report. Return: a new list of the open incidents; NULL if they are not known. */
+static json_t *open_find(const struct clconfd *daemon)
 {
-	u64 pause_ns = 0;
-	json_auto_t *list = clconfd_record_list(daemon), *status = NULL;
+	json_auto_t *list = clconfd_record_list(daemon);
+	json_t *open = list ? json_array() : NULL, *incident;
 	const char *blackout = NULL;
-	const json_t *incident;
-	bool open = !list;
 	size_t at;
 
 	json_array_foreach(json_object_get(list, "incidents"), at, incident) {
 		if (base_json_is(incident, "cause", "cluster_down"))
 			blackout = base_json_text(incident, "id");
-		if (base_json_int(incident, "end_us") ||
-		    base_json_is(incident, "cause", "isolation"))
-			continue;
-		open = true;
-		if (calm && !status)
-			status = clconfd_watch_status(daemon, &pause_ns) ?: json_object();
-		ends_note(daemon, conf, status, incident);
+		if (!base_json_int(incident, "end_us") &&
+		    !base_json_is(incident, "cause", "isolation"))
+			json_array_append(open, incident);
 	}
 	if (list)
-		report_publish(daemon, blackout);
+		report_publish(daemon, blackout, json_object_get(list, "left_down"));
 	return open;
 }
 
-/* @patient: waits for a node that has not answered, and for late events. Return: as review(). */
-static bool turn(const struct clconfd *daemon, bool patient)
+/* @calm: the last event is some seconds old. Return: an incident is open, or may be. */
+static bool review(const struct clconfd *daemon, const struct conf *conf, bool calm)
+{
+	static json_t *open;
+	static u64 open_stamp;
+	json_auto_t *status = NULL;
+	const json_t *incident;
+	u64 pause_ns = 0;
+	size_t at;
+
+	if (!open || open_stamp != shared.stamp) {
+		open_stamp = shared.stamp;
+		json_decref(open);
+		open = open_find(daemon);
+	}
+	if (calm && json_array_size(open))
+		status = clconfd_watch_status(daemon, &pause_ns);
+	json_array_foreach(open, at, incident)
+		ends_note(daemon, conf, status, incident);
+	return !open || json_array_size(open);
+}
+
+/*
+ * @patient: waits for a node that has not answered, and for late events
+ * @busy: events are still coming
+ * Return: as review().
+ */
+static bool turn(const struct clconfd *daemon, bool patient, bool busy)
 {
 	s64 joins = incident_joins(clconfd_record_lock(daemon));
 	json_auto_t *missing = NULL;
@@ -261,7 +281,7 @@ static bool turn(const struct clconfd *daemon, bool patient)
 		shared.stamp++;
 	}
 	clconfd_record_unlock();
-	return review(daemon, conf, !patient);
+	return review(daemon, conf, !patient && !busy);
 }
 
 /* A node that has joined lacks what happened while it was away, and the others may fail next. */
@@ -296,12 +316,13 @@ static void *follow(void *arg)
 	for (;; sleep(1), age_s++) {
 		u64 spool = clconfd_watch_stamp(clconfd_run(daemon, SPOOL_NAME));
 		u64 installed = clconfd_watch_stamp(clconfd_etc(daemon, "cmclconfig"));
+		bool busy = spool != seen;
 
-		if (open && installed != reviewed && spool && spool == seen)
+		if (open && installed != reviewed && spool && !busy)
 			review_after_change(daemon);
 		reviewed = installed;
 		/* It waits a while for a quiet second, so that a takeover has the CPUs. */
-		if (spool != seen) {
+		if (busy) {
 			age_s = due_s > 1 ? 0 : age_s;
 			due_s = 1;
 			seen = spool;
@@ -313,7 +334,7 @@ static void *follow(void *arg)
 		}
 		if (age_s < due_s || !spool)
 			continue;
-		open = turn(daemon, due_s < 4 && age_s < 4);
+		open = turn(daemon, due_s < 4 && age_s < 4, busy);
 		age_s = 0;
 		due_s = 2 * due_s < FETCH_S_MAX ? 2 * due_s : FETCH_S_MAX;
 	}
