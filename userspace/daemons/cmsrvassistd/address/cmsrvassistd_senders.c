@@ -10,6 +10,7 @@
 
 #include <dirent.h>
 #include <fnmatch.h>
+#include <glob.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
 #include <sys/inotify.h>
@@ -28,6 +29,11 @@
 static bool is_slice(const char *name)
 {
 	return !strcmp(strrchr(name, '.') ?: "", ".slice");
+}
+
+static bool holds_units(const char *path)
+{
+	return is_slice(path) || !strcmp(path, assist_cgroup_root());
 }
 
 /* Visits @slice and the slices in it, and then the units in each. */
@@ -117,40 +123,9 @@ bool assistd_senders_include(const char *names, const char *cgroup)
 	return false;
 }
 
-/* ---- the cgroups that exist ---- */
-
-struct visitor {
-	const char *names;
-	bool (*visit)(const char *cgroup, void *arg);
-	void *arg;
-};
-
-static void visit_if_named(const char *path, void *arg)
-{
-	const struct visitor *visitor = arg;
-
-	if (assistd_senders_include(visitor->names, path))
-		visitor->visit(path, visitor->arg);
-}
-
-void assistd_senders_visit(const struct assistd_package *package,
-			   bool (*visit)(const char *cgroup, void *arg), void *arg)
-{
-	char path[ASSISTD_PATH_MAX], *names = assistd_senders_names(package);
-	struct visitor visitor = { names, visit, arg };
-
-	assistd_cgroup_path(package, NULL, path, sizeof(path));
-	visit(path, arg);
-	if (names)
-		slice_walk(assist_cgroup_root(), 0, visit_if_named, &visitor);
-	free(names);
-	for (u16 i = 0; i < package->service_count; i++)
-		if (!unit_of(package, i))
-			assistd_unit_cgroups(package, i, visit, arg);
-}
-
 /* ---- new cgroups ---- */
 
+/* @descriptor: negative if it cannot be watched; it is still searched */
 struct watched_slice {
 	struct watched_slice *next;
 	int descriptor;
@@ -185,19 +160,20 @@ static void cgroup_take(const char *path, void *assistd)
 	struct watched_slice *slice;
 	int descriptor;
 
-	if (!is_slice(path) && strcmp(path, assist_cgroup_root())) {
+	if (!holds_units(path)) {
 		watch.created(assistd, path);
 		return;
 	}
 	descriptor = inotify_add_watch(sd_event_source_get_io_fd(watch.source), path, IN_CREATE);
-	if (descriptor < 0 || *slice_place(descriptor))
+	if (descriptor < 0 ? errno == ENOENT : !!*slice_place(descriptor))
 		return;
 	slice = calloc(1, sizeof(*slice) + strlen(path) + 1);
 	if (!slice)
 		return;
 	slice->descriptor = descriptor;
 	memcpy(slice->path, path, strlen(path));
-	*slice_place(descriptor) = slice;
+	slice->next = watch.slices;
+	watch.slices = slice;
 }
 
 static void event_take(struct assistd *assistd, const struct inotify_event *event)
@@ -266,4 +242,51 @@ void assistd_senders_unwatch(void)
 		inotify_rm_watch(sd_event_source_get_io_fd(watch.source), watch.slices->descriptor);
 		slice_forget(&watch.slices);
 	}
+}
+
+/* ---- the cgroups that exist ---- */
+
+struct visitor {
+	const char *names;
+	bool (*visit)(const char *cgroup, void *arg);
+	void *arg;
+};
+
+/* Only a name with a wildcard makes glob() list the slice, which may have thousands of units. */
+static void slice_search(const char *slice, void *arg)
+{
+	const struct visitor *visitor = arg;
+	char pattern[ASSISTD_PATH_MAX];
+
+	if (!holds_units(slice))
+		return;
+	for (const char *at = visitor->names, *end; (end = strchr(at, '\n')); at = end + 1) {
+		glob_t found = { 0 };
+
+		base_str_print(pattern, sizeof(pattern), "%s/" ESCAPE "%.*s", slice,
+			       (int)(end - at), at);
+		glob(pattern, GLOB_BRACE | GLOB_NOESCAPE | GLOB_NOSORT, NULL, &found);
+		for (size_t i = 0; i < found.gl_pathc; i++)
+			if (!is_slice(found.gl_pathv[i]))
+				visitor->visit(found.gl_pathv[i], visitor->arg);
+		globfree(&found);
+	}
+}
+
+void assistd_senders_visit(const struct assistd_package *package,
+			   bool (*visit)(const char *cgroup, void *arg), void *arg)
+{
+	char path[ASSISTD_PATH_MAX], *names = assistd_senders_names(package);
+	struct visitor visitor = { names, visit, arg };
+
+	assistd_cgroup_path(package, NULL, path, sizeof(path));
+	visit(path, arg);
+	if (names && !watch.slices)
+		slice_walk(assist_cgroup_root(), 0, slice_search, &visitor);
+	for (const struct watched_slice *slice = watch.slices; names && slice; slice = slice->next)
+		slice_search(slice->path, &visitor);
+	free(names);
+	for (u16 i = 0; i < package->service_count; i++)
+		if (!unit_of(package, i))
+			assistd_unit_cgroups(package, i, visit, arg);
 }
