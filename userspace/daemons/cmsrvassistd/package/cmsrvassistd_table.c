@@ -22,6 +22,7 @@
 #include <conf/conf_address.h>
 #include <stddef.h>
 #include <stdlib.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #define LOG_SIZE	(sizeof(ASSIST_LOG_DIR "/.log") + CONF_NAME_MAX)
@@ -37,14 +38,17 @@ struct assistd_package *assistd_package_find(struct assistd *assistd, const char
 	return NULL;
 }
 
-/* Each fork pays for all pages in use, so unused words and steps are never written. */
+/*
+ * Each fork pays for all pages in use, and most of a package is never written. The heap would
+ * give it pages that others have used.
+ */
 static struct assistd_package *package_new(struct assistd *assistd)
 {
-	struct assistd_package *package = malloc(sizeof(*package));
+	struct assistd_package *package = mmap(NULL, sizeof(*package), PROT_READ | PROT_WRITE,
+					       MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
 
-	if (!package)
+	if (package == MAP_FAILED)
 		return NULL;
-	memset(package, 0, offsetof(struct assistd_package, def.word));
 	package->assistd = assistd;
 	package->script.package = package;
 	package->script.service = PKG_NOBODY;
@@ -199,5 +203,5 @@ void assistd_package_drop(struct assistd_package *package)
 	free(package->amend);
 	free(package->footprint.before);
 	free(package->message);
-	free(package);
+	munmap(package, sizeof(*package));
 }
