@@ -11,9 +11,9 @@
 
 int neighbour_link_mac(int fd, u32 link, u8 mac[NEIGHBOUR_MAC])
 {
-	struct ifreq request = { 0 };
+	struct ifreq request = { .ifr_ifindex = (int)link };
 
-	if (!if_indextoname(link, request.ifr_name) || ioctl(fd, SIOCGIFHWADDR, &request))
+	if (ioctl(fd, SIOCGIFNAME, &request) || ioctl(fd, SIOCGIFHWADDR, &request))
 		return -errno;
 	if (request.ifr_hwaddr.sa_family != ARPHRD_ETHER)
 		return -EAFNOSUPPORT;
