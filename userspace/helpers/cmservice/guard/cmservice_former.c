@@ -45,7 +45,7 @@ static bool links_remove(const char *unit)
 	glob_t found = { 0 };
 	bool removed = false;
 
-	if (service_bus_state(unit, &state) < 0)
+	if (service_bus_activity(unit, &state) < 0)
 		return false;
 	base_str_print(pattern, sizeof(pattern), LINKS_DIR "*.{wants,requires,upholds}/%s",
 		       state.id);

@@ -301,10 +301,14 @@ static json_t *changes_find(struct conf **conf, json_t *touched, json_t **writte
 static bool changes_make(json_t *changes, int lock)
 {
 	struct unit_state state;
+	bool adds = false;
 
-	/* systemd looks for new directories of drop-ins when UNIT_RUN_DIR has changed. */
+	each_unit(changes, unit)
+		adds |= json_is_string(json_object_get(changes, unit));
+	/* A change of UNIT_RUN_DIR makes systemd list all units, and so find a new directory. */
 	if (json_object_size(changes) > CHANGES_MAX || ftruncate(lock, 1) ||
-	    !guards_write(UNIT_GUARD_DIR, changes) || utimensat(AT_FDCWD, UNIT_RUN_DIR, NULL, 0))
+	    !guards_write(UNIT_GUARD_DIR, changes) ||
+	    (adds && utimensat(AT_FDCWD, UNIT_RUN_DIR, NULL, 0)))
 		return false;
 	/* Nothing tells here whether the instances of a template are loaded. */
 	each_unit(changes, unit)
