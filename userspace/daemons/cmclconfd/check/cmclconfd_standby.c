@@ -38,6 +38,8 @@
 /* An agreement of the files is renewed in each turn, and expires if this thread hangs. */
 #define AGREED_TURNS	3
 #define NICE		10
+/* No package is checked while so many start or halt, and get fewer: systemd is needed for those. */
+#define RUSH_FROM	20
 /* It changes with most calls of "systemctl disable", which may also remove an alias. */
 #define ENABLED_UNITS	"/etc/systemd/system/multi-user.target.wants"
 
@@ -67,14 +69,15 @@ static struct {
  * @joined_ns: when this node was first seen as a member; 0: it is none
  * @has_choice: a failback or a preference may move a package to this node
  * @status, @conf: loaded only for a turn in which something is to do
- * @packages: those of @status, by name
+ * @packages: those of @status, by name; @unsettled: how many start or halt; @rush: see RUSH_FROM
  * @incarnation: of this node's cmcld
  */
 struct standby {
 	const struct clconfd *daemon;
 	u64 conf_stamp, events_stamp, sweep_ns, forget_ns, sweeps, joined_ns;
 	json_t *plans, *synced, *status, *packages, *agreed;
-	bool has_choice;
+	unsigned int unsettled;
+	bool has_choice, rush;
 	const struct conf *conf;
 	char incarnation[CLCONFD_ID_MAX];
 };
@@ -353,6 +356,7 @@ static void status_forget(struct standby *standby)
 /* Only the agreement on the files needs more than the places. */
 static void status_update(struct standby *standby, u64 *pause_ns)
 {
+	unsigned int before = standby->unsettled;
 	json_t *package;
 	size_t at;
 
@@ -360,8 +364,15 @@ static void status_update(struct standby *standby, u64 *pause_ns)
 	status_forget(standby);
 	standby->status = standby->has_choice ? clconfd_watch_status(standby->daemon, pause_ns) :
 						clconfd_watch_places(standby->daemon, pause_ns);
-	json_array_foreach(json_object_get(standby->status, "packages"), at, package)
-		utf8_object_set(standby->packages, base_json_text(package, "name"), package);
+	standby->unsettled = 0;
+	json_array_foreach(json_object_get(standby->status, "packages"), at, package) {
+		const char *name = base_json_text(package, "name");
+
+		utf8_object_set(standby->packages, name, package);
+		standby->unsettled += place_of(standby, name) == PLACE_UNSETTLED;
+	}
+	standby->rush = standby->unsettled >= RUSH_FROM &&
+			(before < RUSH_FROM || standby->unsettled < before);
 }
 
 static void tell(const struct standby *standby, const char *name, json_t *plan)
@@ -385,7 +396,7 @@ static unsigned int parts_of(const json_t *plan, json_int_t stamp, bool here)
 /* Return: it has taken its turn. */
 static bool check_if_due(struct standby *standby, const char *name, json_t *plan)
 {
-	enum place place = place_of(standby, name);
+	enum place place = standby->rush ? PLACE_UNSETTLED : place_of(standby, name);
 	json_int_t stamp = place == PLACE_UNSETTLED ? 0 : files_stamp(plan);
 	const struct conf_package *package;
 	const struct conf_node *self;
