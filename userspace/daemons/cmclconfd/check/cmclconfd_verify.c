@@ -372,7 +372,7 @@ static void validate_package(struct verify *verify, const struct conf_package *p
 				 clconfd_accounts_matter(verify->conf, package),
 				 package->type == CONF_FAILOVER, verify->faults);
 	if (env && verify->member)
-		clconfd_member(verify->member, filled, verify->faults);
+		clconfd_member(verify->member, filled, parts, verify->faults);
 	assist_environment_free(env);
 	free(filled);
 }

@@ -67,7 +67,7 @@ void clconfd_services(const struct assist_package *package, unsigned int parts, 
 
 /* What a member has only while it runs: the daemons and subnets that a package's steps need. */
 void clconfd_member(const struct clconfd *daemon, const struct assist_package *package,
-		    json_t *faults);
+		    unsigned int parts, json_t *faults);
 
 /* Adds to @faults the units that two packages would start. */
 void clconfd_shared_units(const struct conf *conf, const struct clconfd_scope *scope,
