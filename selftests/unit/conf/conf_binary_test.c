@@ -189,6 +189,37 @@ static void test_lists_full(void **state)
 	case_free(run);
 }
 
+/* The dependency of primary_of is added only by the check, too. */
+static void test_implied_dependencies_between_lists(void **state)
+{
+	static const char *const files[] = {
+		"package_name db\npackage_type multi_node\nservice_name db\n"
+		"ocf_agent ocf:heartbeat:Stateful\nocf_promotable yes\n",
+		"package_name lead\nprimary_of db\n",
+		"package_name app\ndependency_name lead\ndependency_condition lead = UP\n",
+		"package_name kv\npackage_type multi_node\nservice_name kv\n"
+		"ocf_agent ocf:heartbeat:Stateful\nocf_promotable yes\n",
+		"package_name last\nprimary_of kv\n",
+	};
+	static const char *const conditions[] = { NULL, "db = UP", "lead = UP", NULL, "kv = UP" };
+	struct conf_case *run = good_case("good-small.case");
+	const struct conf_package *added = &decoded->package[run->conf->package_count];
+
+	for (u16 i = 0; i < 5; i++)
+		conf_parse_package(run->conf, files[i], strlen(files[i]), 1, run->report);
+	assert_int_equal(conf_check(run->conf, run->report), 0);
+	conf_copy(decoded, run->conf);
+	case_free(run);
+	for (u16 i = 0; i < 5; i++) {
+		const struct conf_package_placement *own = &added[i].placement;
+
+		assert_int_equal(own->dependency_count, conditions[i] != NULL);
+		if (conditions[i])
+			assert_string_equal(conf_text(decoded, own->dependency->condition),
+					    conditions[i]);
+	}
+}
+
 /* The list of node_name * is filled only by the check, when later packages have their lists. */
 static void test_all_nodes_between_lists(void **state)
 {
@@ -346,6 +377,7 @@ int main(void)
 		cmocka_unit_test(test_stored_sums),
 		cmocka_unit_test(test_lists_full),
 		cmocka_unit_test(test_all_nodes_between_lists),
+		cmocka_unit_test(test_implied_dependencies_between_lists),
 		cmocka_unit_test(test_file_is_decoded_once),
 		cmocka_unit_test(test_no_room),
 		cmocka_unit_test(test_largest),

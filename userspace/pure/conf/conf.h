@@ -371,7 +371,7 @@ struct conf_package {
 	DO(monitored, CONF_PKG_SUBNETS_MAX) \
 	DO(pev, CONF_PEVS_MAX) \
 	DO(policy, CONF_PKG_POLICIES_MAX) \
-	DO(placement.dependency, CONF_DEPENDENCIES_MAX) \
+	DO(placement.dependency, (CONF_DEPENDENCIES_MAX + 1)) \
 	DO(placement.after, CONF_AFTER_MAX) \
 	DO(placement.preference, CONF_PREFERENCES_MAX)
 /* The installed packages, and the files that replace all of them. */
@@ -390,7 +390,8 @@ struct conf_lists {
 	struct conf_pev pev[CONF_LISTS_PACKAGES * CONF_PEVS_MAX];
 	struct conf_policy policy[CONF_LISTS_PACKAGES * CONF_PKG_POLICIES_MAX];
 	struct {
-		struct conf_dependency dependency[CONF_LISTS_PACKAGES * CONF_DEPENDENCIES_MAX];
+		struct conf_dependency dependency[CONF_LISTS_PACKAGES *
+						  (CONF_DEPENDENCIES_MAX + 1)];
 		struct conf_after after[CONF_LISTS_PACKAGES * CONF_AFTER_MAX];
 		struct conf_preference preference[CONF_LISTS_PACKAGES * CONF_PREFERENCES_MAX];
 	} placement;

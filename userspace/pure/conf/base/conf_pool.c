@@ -79,6 +79,8 @@ void conf_package_init(struct conf *conf, struct conf_package *package)
 #define LIST_BEGIN(name, most) \
 	package->name = conf->lists.name + list_begin(conf, &conf->lists_used.name, most);
 	CONF_LISTS_EACH(LIST_BEGIN)
+	/* The check adds the dependency of primary_of, when later packages have their lists. */
+	conf->lists_used.placement.dependency++;
 	package->item_first = (u16)conf->item_used;
 	package->auto_run = true;
 	package->recovery_policy = CONF_RECOVERY_ABSENT;
