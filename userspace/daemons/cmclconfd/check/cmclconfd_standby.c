@@ -38,8 +38,9 @@
 /* An agreement of the files is renewed in each turn, and expires if this thread hangs. */
 #define AGREED_TURNS	3
 #define NICE		10
-/* No package is checked while so many start or halt, and get fewer: systemd is needed for those. */
+/* While so many packages start or halt, systemd is left to those, but at most for so long. */
 #define RUSH_FROM	20
+#define RUSH_NS		(30 * BASE_NS_PER_S)
 /* It changes with most calls of "systemctl disable", which may also remove an alias. */
 #define ENABLED_UNITS	"/etc/systemd/system/multi-user.target.wants"
 
@@ -69,15 +70,15 @@ static struct {
  * @joined_ns: when this node was first seen as a member; 0: it is none
  * @has_choice: a failback or a preference may move a package to this node
  * @status, @conf: loaded only for a turn in which something is to do
- * @packages: those of @status, by name; @unsettled: how many start or halt; @rush: see RUSH_FROM
+ * @packages: those of @status, by name
+ * @rush_ns: since when RUSH_FROM packages or more start or halt; 0: fewer do
  * @incarnation: of this node's cmcld
  */
 struct standby {
 	const struct clconfd *daemon;
-	u64 conf_stamp, events_stamp, sweep_ns, forget_ns, sweeps, joined_ns;
+	u64 conf_stamp, events_stamp, sweep_ns, forget_ns, sweeps, joined_ns, rush_ns;
 	json_t *plans, *synced, *status, *packages, *agreed;
-	unsigned int unsettled;
-	bool has_choice, rush;
+	bool has_choice;
 	const struct conf *conf;
 	char incarnation[CLCONFD_ID_MAX];
 };
@@ -356,7 +357,7 @@ static void status_forget(struct standby *standby)
 /* Only the agreement on the files needs more than the places. */
 static void status_update(struct standby *standby, u64 *pause_ns)
 {
-	unsigned int before = standby->unsettled;
+	unsigned int unsettled = 0;
 	json_t *package;
 	size_t at;
 
@@ -364,15 +365,18 @@ static void status_update(struct standby *standby, u64 *pause_ns)
 	status_forget(standby);
 	standby->status = standby->has_choice ? clconfd_watch_status(standby->daemon, pause_ns) :
 						clconfd_watch_places(standby->daemon, pause_ns);
-	standby->unsettled = 0;
 	json_array_foreach(json_object_get(standby->status, "packages"), at, package) {
 		const char *name = base_json_text(package, "name");
 
 		utf8_object_set(standby->packages, name, package);
-		standby->unsettled += place_of(standby, name) == PLACE_UNSETTLED;
+		unsettled += place_of(standby, name) == PLACE_UNSETTLED;
 	}
-	standby->rush = standby->unsettled >= RUSH_FROM &&
-			(before < RUSH_FROM || standby->unsettled < before);
+	standby->rush_ns = unsettled < RUSH_FROM ? 0 : standby->rush_ns ?: base_clock_ns();
+}
+
+static bool is_rush(const struct standby *standby)
+{
+	return standby->rush_ns && base_clock_ns() < standby->rush_ns + RUSH_NS;
 }
 
 static void tell(const struct standby *standby, const char *name, json_t *plan)
@@ -396,7 +400,7 @@ static unsigned int parts_of(const json_t *plan, json_int_t stamp, bool here)
 /* Return: it has taken its turn. */
 static bool check_if_due(struct standby *standby, const char *name, json_t *plan)
 {
-	enum place place = standby->rush ? PLACE_UNSETTLED : place_of(standby, name);
+	enum place place = is_rush(standby) ? PLACE_UNSETTLED : place_of(standby, name);
 	json_int_t stamp = place == PLACE_UNSETTLED ? 0 : files_stamp(plan);
 	const struct conf_package *package;
 	const struct conf_node *self;
@@ -545,7 +549,8 @@ static void turn(struct standby *standby, u64 *pause_ns)
 	/* Good verdicts come last: a failback takes other packages along. */
 	json_object_foreach(standby->plans, name, plan)
 		tell(standby, name, plan);
-	publish_only(standby->plans);
+	if (!is_rush(standby))
+		publish_only(standby->plans);
 	files_compare(standby, *pause_ns);
 	synced_check(standby);
 	if (standby->has_choice && *pause_ns == LOOK_NS &&
