@@ -227,9 +227,12 @@ static int start_await(int gate)
 	struct unit_state state = { };
 	int fd;
 
+	/* The next cmsrvassistd would take this process for a package that runs. */
+	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	service_bus_remember(true);
 	service_bus_state(service.unit, &state);
 	fd = descriptor_receive(gate);
+	prctl(PR_SET_PDEATHSIG, 0);
 	close(gate);
 	if (fd >= 0 && (base_clock_ns() > read_ns + AHEAD_NS || !unit_is_loaded(&state) ||
 			strcmp(state.active, "inactive") || state.job ||
