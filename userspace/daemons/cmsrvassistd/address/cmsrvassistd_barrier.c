@@ -305,10 +305,12 @@ void assistd_barrier_close(struct assistd_package *package, bool was_up)
 		assistd_barrier_review(package);
 }
 
-void assistd_barrier_close_deferred(struct assistd_package *package)
+bool assistd_barrier_close_deferred(struct assistd_package *package)
 {
-	if (package->down.barrier_deferred)
-		assistd_barrier_close(package, false);
+	if (!package->down.barrier_deferred)
+		return false;
+	assistd_barrier_close(package, false);
+	return true;
 }
 
 static sd_event_source *later;

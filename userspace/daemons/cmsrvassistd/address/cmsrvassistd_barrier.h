@@ -31,8 +31,11 @@ void assistd_barrier_review_later(struct assistd *assistd);
  * begins with a unit, clients are served until cmservice is ready to stop that unit.
  */
 void assistd_barrier_close(struct assistd_package *package, bool was_up);
-/* Closes what that has left open: when cmservice asks for it, or has ended without asking. */
-void assistd_barrier_close_deferred(struct assistd_package *package);
+/*
+ * Closes what that has left open: when cmservice asks for it, or has ended without asking.
+ * Return: false if nothing was left open.
+ */
+bool assistd_barrier_close_deferred(struct assistd_package *package);
 
 /* Does the barrier of @address block all other hosts? That of a primary lets the nodes pass. */
 bool assistd_barrier_blocks_all(const struct assistd_package *package,

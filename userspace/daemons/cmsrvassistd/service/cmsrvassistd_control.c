@@ -6,6 +6,7 @@
 #include "cmsrvassistd_control.h"
 #include "cmsrvassistd_again.h"
 #include "cmsrvassistd_barrier.h"
+#include "cmsrvassistd_blocked.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_leftover.h"
@@ -175,8 +176,8 @@ static void stopping(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct assistd_package *p = assistd_package_find(arg, base_json_text(args, "package"));
 
-	if (p)
-		assistd_barrier_close_deferred(p);
+	if (p && assistd_barrier_close_deferred(p))
+		assistd_blocked_reset_later(p, p->service_count - 1);
 	ipc_reply_result(request, json_object());
 }
 
