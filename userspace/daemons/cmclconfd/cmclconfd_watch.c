@@ -7,6 +7,8 @@
 #define ANSWER_NS	(10 * BASE_NS_PER_S)
 #define PAUSE_FACTOR	50
 #define PAUSE_NS_MAX	(30 * BASE_NS_PER_S)
+/* More might not fit into a request. */
+#define NAMES_MAX	64
 
 int clconfd_watch_thread(void *(*run)(void *arg), void *arg)
 {
@@ -51,6 +53,15 @@ json_t *clconfd_watch_places(const struct clconfd *daemon, u64 *pause_ns)
 	json_auto_t *args = utf8_pack("{s:b}", "places", true);
 
 	return status_ask(daemon, args, pause_ns);
+}
+
+json_t *clconfd_watch_packages(const struct clconfd *daemon, json_t *names)
+{
+	json_auto_t *args = json_array_size(names) > NAMES_MAX ? NULL :
+			    utf8_pack("{s:O}", "packages", names);
+	u64 pause_ns = 0;
+
+	return status_ask(daemon, args, &pause_ns);
 }
 
 u64 clconfd_watch_stamp(const char *path)

@@ -19,6 +19,8 @@ int clconfd_watch_thread(void *(*run)(void *arg), void *arg);
 json_t *clconfd_watch_status(const struct clconfd *daemon, u64 *pause_ns);
 /* The same with only the name, state and node of each failover package, which is much cheaper. */
 json_t *clconfd_watch_places(const struct clconfd *daemon, u64 *pause_ns);
+/* The status with at least the packages in the list @names. */
+json_t *clconfd_watch_packages(const struct clconfd *daemon, json_t *names);
 
 /* Return: a number that changes when the file does; 0: there is no such file. */
 u64 clconfd_watch_stamp(const char *path);

@@ -29,7 +29,7 @@ int clconfd_running_ask(struct ipc_job *job, struct clconfd_call *call, const ch
 
 bool clconfd_running_member(struct ipc_job *job, struct clconfd_call *call)
 {
-	clconfd_running_ask(job, call, "status", json_object());
+	clconfd_running_ask(job, call, "status", utf8_pack("{s:[]}", "packages"));
 	return json_integer_value(json_object_get(json_object_get(call->result, "cluster"),
 						  "epoch"));
 }

@@ -20,7 +20,10 @@ int clconfd_running_ask(struct ipc_job *job, struct clconfd_call *call, const ch
  */
 int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, json_t *only);
 
-/* Is a node's running cmcld a member, rather than waiting for a cluster? */
+/*
+ * Is a node's running cmcld a member, rather than waiting for a cluster? The result of @call is its
+ * status, without the packages.
+ */
 bool clconfd_running_member(struct ipc_job *job, struct clconfd_call *call);
 
 /* Does the quorum server of @conf, if any, accept this node's key? 0, or -errno with @why. */

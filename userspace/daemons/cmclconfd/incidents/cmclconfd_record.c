@@ -194,6 +194,25 @@ static const json_t *running(const json_t *status, const json_t *item)
 	return base_json_is(live, "status", "up") ? live : NULL;
 }
 
+static bool has_ended(const json_t *item)
+{
+	return base_json_int(item, "up_us") || base_json_int(item, "removed_us");
+}
+
+/* Return: the status of the packages that are still down in the incidents of @open. */
+static json_t *status_ask(const struct clconfd *daemon, const json_t *open)
+{
+	json_auto_t *names = json_array();
+	const json_t *incident, *item;
+	size_t i, k;
+
+	json_array_foreach(open, i, incident)
+		json_array_foreach(json_object_get(incident, "packages"), k, item)
+			if (!has_ended(item))
+				json_array_append(names, json_object_get(item, "name"));
+	return clconfd_watch_packages(daemon, names);
+}
+
 /* No event tells that a package was removed. That of its start is lost if the ring overflows. */
 static void ends_note(const struct clconfd *daemon, const struct conf *conf, const json_t *status,
 		      const json_t *incident)
@@ -203,7 +222,7 @@ static void ends_note(const struct clconfd *daemon, const struct conf *conf, con
 	size_t at;
 
 	json_array_foreach(json_object_get(incident, "packages"), at, item) {
-		if (base_json_int(item, "up_us") || base_json_int(item, "removed_us"))
+		if (has_ended(item))
 			continue;
 		live = running(status, item);
 		if (!live && (base_json_is(item, "kind", "under_way") || is_configured(conf, item)))
@@ -242,7 +261,6 @@ static bool review(const struct clconfd *daemon, const struct conf *conf, bool c
 	static u64 open_stamp;
 	json_auto_t *status = NULL;
 	const json_t *incident;
-	u64 pause_ns = 0;
 	size_t at;
 
 	if (!open || open_stamp != shared.stamp) {
@@ -251,7 +269,7 @@ static bool review(const struct clconfd *daemon, const struct conf *conf, bool c
 		open = open_find(daemon);
 	}
 	if (calm && json_array_size(open))
-		status = clconfd_watch_status(daemon, &pause_ns);
+		status = status_ask(daemon, open);
 	json_array_foreach(open, at, incident)
 		ends_note(daemon, conf, status, incident);
 	return !open || json_array_size(open);
