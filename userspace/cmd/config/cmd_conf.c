@@ -204,7 +204,7 @@ static int begin(struct cmd_conf *run)
 		conf_copy(run->conf, run->old);
 	else if (run->cluster_file)
 		conf_init(run->conf);
-	else if (run->tape_file)
+	else if (run->tape_file || run->deleted_count)
 		return cmd_error("no cluster is configured on this node; see tocsin help deploy");
 	else
 		return cmd_error("no cluster is configured on this node: give its cluster file "

@@ -127,8 +127,11 @@ static int delete_cluster(const struct conf *conf, bool force, bool verbose)
 static int delete_named(struct cmd_conf *run, const char *cluster, bool force)
 {
 	struct conf *conf;
-	int code = cmd_conf_installed(&conf);
+	int code;
 
+	if (run->deleted_count && !cluster)
+		return cmd_conf_apply(run, force);
+	code = cmd_conf_installed(&conf);
 	if (code)
 		return code;
 	if (!conf)
