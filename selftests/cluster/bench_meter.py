@@ -7,8 +7,11 @@ import time
 import rest_meter
 from scale_units import PATIENCE_S
 
-# The probes come in bursts, so the cost at rest is even only over a multiple of their interval.
-PROBES_S = 5
+# The daemons look for changes at this interval, so all work that follows one has begun by then.
+LOOK_S = 5
+# Each cmservice looks at its unit at this interval, and those that began together look together.
+# So the cost at rest is even only over a multiple of it.
+REST_PERIOD_S = 10
 SLICE_S = 1
 # A slice is quiet if it has no more than so many times the CPU time at rest, and this much more.
 QUIET_FACTOR, QUIET_CPU_S = 1.5, 0.02
@@ -53,11 +56,13 @@ class Meter:
         while len(rates) < 3 or not min(rates[-3:]) * QUIET_FACTOR > max(rates[-3:]) < BUSY_RATE:
             if time.monotonic() > deadline:
                 raise TimeoutError("the nodes come to no rest")
-            rates.append(self._rate(PROBES_S))
+            rates.append(self._rate(REST_PERIOD_S))
         self._rest_rate, self._empty = statistics.median(rates[-3:]), Cost(0, 0)
         self._empty = min(self.measure(self._nodes[0], "true", False) for _ in range(5))
 
     def wait_quiet(self):
+        """Waits for the end of the work that follows a change."""
+        time.sleep(LOOK_S)
         deadline = time.monotonic() + AFTERMATH_MAX_S
         while (self._rate(SLICE_S) > self._rest_rate * QUIET_FACTOR + QUIET_CPU_S / SLICE_S and
                time.monotonic() < deadline):
@@ -69,8 +74,7 @@ class Meter:
         node.run(command, PATIENCE_S)
         wall_s = time.monotonic() - begin
         if changes:
-            time.sleep(SLICE_S)
             self.wait_quiet()
-            time.sleep(-(time.monotonic() - begin) % PROBES_S)
+            time.sleep(-(time.monotonic() - begin) % REST_PERIOD_S)
         cpu_s = self._cpu_s() - before - self._rest_rate * (time.monotonic() - begin)
         return Cost(max(wall_s - self._empty.wall_s, 0), max(cpu_s - self._empty.cpu_s, 0))

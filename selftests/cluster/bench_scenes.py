@@ -11,6 +11,8 @@ WIDE = 16
 # The package runs on "here", and may move "there" once the command "ready" succeeds.
 Scene = collections.namedtuple("Scene", "package here there ready", defaults=["true"])
 CAUGHT_UP = "cmviewcl -v -p db | grep -cE 'replica +1000$' | grep -x 2"
+# A round of 1000 probes costs as much as a command, so the meter could not tell them apart.
+RARE_PROBES = "service_probe_interval 86400"
 RUNS = "until node1# cmviewcl -p {0} | grep 'up *running .*node1'"
 
 
@@ -23,7 +25,7 @@ def units(count, machines, logs):
     for node in machines.nodes:
         scale_units.install(node, addresses)
     client = scale_units.Client(machines[scale_units.OWNER])
-    cluster.form()
+    cluster.form(RARE_PROBES)
     client.wait(count)
     cluster.settle(scale_units.OWNER)
     yield Scene(max(addresses), scale_units.OWNER, scale_units.HEIR)

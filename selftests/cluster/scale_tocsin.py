@@ -20,8 +20,9 @@ class Tocsin:
         """Boots newly installed nodes, on which no cluster runs yet."""
         self.machines.begin(len(NODES), "", logs, {})
 
-    def form(self):
-        """Forms the cluster, which then starts all units on OWNER."""
+    def form(self, setting=""):
+        """Forms the cluster, which then starts all units on OWNER.  setting: a further line for
+        each package's file"""
         caller = self.machines[CALLER]
         text = self.machines.cluster_file([*NODES, "timeout=4", "packages=1000"])
         text = text.replace("SAFETY_TIMEOUT 2s", "SAFETY_TIMEOUT 20s")
@@ -30,7 +31,8 @@ class Tocsin:
             node.put(key.encode(), "/etc/tocsin/key", 0o600)
             text = text.replace(f"{network.address('data', node.index)}/24", node_address(node))
         caller.put(text.encode(), "/root/cluster.ascii")
-        caller.run(f"cmapplyconf -f -C /root/cluster.ascii && {for_each(MAKE)}", PATIENCE_S)
+        make = for_each(f"{MAKE} && echo {setting} >>$name")
+        caller.run(f"cmapplyconf -f -C /root/cluster.ascii && {make}", PATIENCE_S)
         caller.run("cut -d ' ' -f 1 /root/units >list && cmapplyconf -f -p list && cmruncl",
                    PATIENCE_S)
 
