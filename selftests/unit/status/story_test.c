@@ -251,13 +251,20 @@ static void each_scene(void **state)
 static void nothing_is_recorded(void **state)
 {
 	json_t *nodes = json_pack("[{s:s,s:[]}]", "name", "n1", "events");
-	json_t *story = story_tell(nodes, NULL, NULL);
+	json_t *story = story_tell(nodes, NULL, NULL), *empty = json_object();
 
 	assert_string_equal(json_string_value(json_object_get(story, "kind")), "none");
 	json_decref(story);
-	story = story_tell(nodes, "web", NULL);
-	assert_non_null(strstr(json_string_value(json_object_get(story, "headline")), "web"));
+	story = story_ask(&(struct story_question){ nodes, "web", .found = empty });
+	assert_non_null(strstr(json_string_value(json_object_get(story, "headline")),
+			       "Nothing is recorded of package web"));
 	json_decref(story);
+	/* Without the record's answer that is not known. */
+	story = story_tell(nodes, "web", NULL);
+	assert_non_null(strstr(json_string_value(json_object_get(story, "headline")),
+			       "did not answer"));
+	json_decref(story);
+	json_decref(empty);
 	json_decref(nodes);
 }
 

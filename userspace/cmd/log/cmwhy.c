@@ -223,6 +223,7 @@ static void crowded_out_events_fetch(const struct options *options, const json_t
 /*
  * A dead node delays the journals by seconds, in which its takeover may begin or end. If so, update
  * @found and the journals in @nodes. Only the nodes that have answered are asked again.
+ * @found is NULL if the other nodes' records have taken too long; this node's then serves.
  */
 static void incident_refresh(const struct options *options, const char *package, json_t **found,
 			     json_t *nodes)
@@ -233,8 +234,10 @@ static void incident_refresh(const struct options *options, const char *package,
 	size_t at;
 
 	json_object_set_new(args, "local", json_true());
-	latest = cluster_answer(NULL, "cmclconfd", "incidents", args, STATUS_NS);
+	latest = cluster_answer(NULL, "cmclconfd", "incidents", args, RECORD_NS);
 	incident = json_object_get(latest, "incident");
+	if (!incident && !*found)
+		*found = json_incref(latest);
 	if (!incident || json_equal(incident, json_object_get(*found, "incident")))
 		return;
 	names = json_array();
@@ -279,8 +282,7 @@ static int tell(const struct options *options, const char *package)
 	code = cmd_events_ask(events_args(options, found), &nodes);
 	if (code)
 		return code;
-	if (found)
-		incident_refresh(options, package, &found, nodes);
+	incident_refresh(options, package, &found, nodes);
 	crowded_out_events_fetch(options, found, nodes);
 	status = status_get(nodes, strcmp(package ?: "", sole_package(found) ?: "") ? NULL :
 				   package);

@@ -22,7 +22,7 @@ static json_t *story_of(const struct omd_view *view, const char *package, const 
 		const struct omd_answer *answer = &view->answers[i];
 		json_auto_t *name = utf8_string(*answer->node ? answer->node : view->self);
 
-		if (!strcmp(answer->op, "incidents") && base_json_flag(answer->value, "recorded"))
+		if (!strcmp(answer->op, "incidents"))
 			question.found = answer->value;
 		if (strcmp(answer->op, "events"))
 			continue;

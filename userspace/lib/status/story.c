@@ -135,7 +135,10 @@ static void tell_nothing(struct story_case *c, const struct story_question *ques
 	const char *package = question->package;
 	json_t *text;
 
-	if (question->incident)
+	if (!question->found)
+		text = utf8_string("The record of incidents did not answer, and the journals alone "
+				   "do not tell. Try again.");
+	else if (question->incident)
 		text = utf8_sprintf("No incident %s is recorded%s%s.", question->incident,
 				    package ? " of package " : "", package ?: "");
 	else if (base_json_flag(c->found, "folded"))
