@@ -316,12 +316,13 @@ static void outage_write(FILE *out, const json_t *item, bool ended)
 	s64 outage_us = story_sane(base_json_int(item, "outage_us"));
 	s64 error_us = story_sane(base_json_int(item, "error_us"));
 
+	/* A large error is time in which it may still, or already, have served. */
 	if (error_us < outage_us)
 		snprintf(length, sizeof(length), "down for %s (+/- %s)",
 			 story_span(outage_us, span), story_span(error_us, error));
 	else
-		snprintf(length, sizeof(length), "down for at most %s",
-			 story_span(outage_us + error_us, span));
+		snprintf(length, sizeof(length), "down for about %s at most",
+			 story_span(outage_us, span));
 	snprintf(text, sizeof(text), "%s %s %s%s%s: %s", base_json_text(item, "name"),
 		 moved ? "from" : "on", from, moved ? " to " : "", moved ? to : "",
 		 json_is_integer(json_object_get(item, "outage_us")) ? length :

@@ -113,7 +113,7 @@ static void say_switches(struct story_case *c, const json_t *package)
 		story_say_on(c, "now", text, name, ": it cannot start there %s%s.",
 			     until ? "until " : "now", until ?: "");
 		enabling = problem_enabling_of(package, node);
-		base_str_print(text, sizeof(text), "If %s %s fit for it: lets it run there again.",
+		base_str_print(text, sizeof(text), "If %s %s fit for it, let it run there again.",
 			       enabling.nodes, strcmp(enabling.nodes, name) ? "are" : "is");
 		story_advise(c, enabling.command, text);
 	}
