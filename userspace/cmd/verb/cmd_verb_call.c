@@ -386,8 +386,13 @@ int verb_check(struct verb_call *call)
 			add(call, is_cluster_file(*name) ? "-C" : "-P");
 		else if (is_node(call, *name))
 			continue;
+		else if (view_find(call->status, "packages", *name))
+			add(call, "--package");
+		else if (!strcmp(*name, "-") || !access(*name, F_OK) || errno != ENOENT)
+			add(call, "-P");
 		else
-			add(call, view_find(call->status, "packages", *name) ? "--package" : "-P");
+			return cmd_error("%s is no package, node or file; tocsin status has the "
+					 "names", *name);
 		add(call, *name);
 	}
 	code = finish_without_operands(call, "cmcheckconf");
