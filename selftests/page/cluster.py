@@ -219,7 +219,7 @@ class Cluster:
         """It has no cases, so cmomd makes its stories of the events."""
         if args.get("case"):
             self.cases.append((args.get("incident"), args.get("package")))
-            return {}
+            return {"recorded": False}
         since_us = int(args["since"] * 1e6)
         return {"since_us": since_us, "until_us": int(time.time() * 1e6), "missing": [],
                 "incidents": [one for one in self.incidents
