@@ -137,7 +137,8 @@ class Steps:
                  "! systemctl is-active tocsin-cmomd.socket")
         equal(self.enabled(), [name for name in ENABLED if name != "cmomd.socket"])
         # The only node has no cluster to join.
-        self.run(re.search(r"^ +(cmhaltnode .* && )cmrunnode$", said, re.M).group(1) + "cmruncl")
+        advice = re.search(r"^ +(tocsin stop .* && )tocsin start \S+$", said, re.M)
+        self.run(advice.group(1) + "cmruncl")
         self.wait_running()
         programs = self.run("ls -l /proc/[0-9]*/exe | grep tocsin")
         true("deleted" not in programs, programs)

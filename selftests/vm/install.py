@@ -153,7 +153,7 @@ class Install:
         said = self._type([self.n2], "dpkg -i tocsin_*.deb && test -e $(modinfo -n tocsin)")
         check(self.n2.run(DAEMONS).out == before, "a daemon was restarted")
         self._served_by(self.n2)
-        self._type([self.n2], re.search(r"^ +(cmhaltnode .*)$", said, re.M).group(1))
+        self._type([self.n2], re.search(r"^ +(tocsin stop .*)$", said, re.M).group(1))
         self.cluster.wait_members(self.lab.nodes)
         programs = self.n2.run("ls -l /proc/[0-9]*/exe | grep tocsin").out
         check("deleted" not in programs, programs)
