@@ -336,6 +336,14 @@ void cluster_mend(int p, int node)
 	settle();
 }
 
+/* The naive rules know only the verdicts that are drawn, and no starts of earlier events. */
+static void failed_starts_forget(void)
+{
+	each_node(n)
+		for (u16 slot = 0; alive[n] && slot < pkg[n]->slot_count; slot++)
+			pkg[n]->slot[slot].record.failed_on = 0;
+}
+
 void cluster_compare(const struct state *s)
 {
 	struct pkg_status status;
@@ -357,6 +365,7 @@ void cluster_compare(const struct state *s)
 			if ((status.disabled[0] >> (n - 1) & 1) != s->disabled[p][n])
 				mismatch("the switching of a node differs");
 	}
+	failed_starts_forget();
 }
 
 struct places cluster_plan(const enum policy *policy, struct places runs)
@@ -368,8 +377,6 @@ struct places cluster_plan(const enum policy *policy, struct places runs)
 		struct pkg_record *r = &own->slot[own->settings[p].slot].record;
 
 		own->settings[p].failover = (enum conf_failover_policy)policy[p];
-		/* The naive rules know only the verdicts that are drawn, and no earlier starts. */
-		r->failed_on = 0;
 		if (r->state == PKG_RUNNING && !runs.at[p]) {
 			r->state = PKG_HALTED;
 			r->owner = 0;
