@@ -13,6 +13,7 @@
 
 #include "core_model.h"
 #include "core_state.h"
+#include "must.h"
 #include "recorder_format.h"
 
 #define FUZZ_CLUSTER	7
@@ -41,11 +42,6 @@ struct fuzz {
 };
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
-
-void core_assert_failed(const char *file, int line, const char *what)
-{
-	abort();
-}
 
 static u64 take(struct fuzz *f, unsigned int bytes)
 {
