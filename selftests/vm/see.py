@@ -4,6 +4,7 @@ Prometheus. A node is halted from the page and comes back; then one loses its po
 
 Pictures of the page, traps and metrics are in build/vm/see afterwards."""
 import os
+import re
 import shutil
 import ssl
 import subprocess
@@ -234,7 +235,8 @@ class See(pair.Pair):
         self.browser.until_text("#package-list", "on node2")
         traps = self._check_traps(count, [f"PkgHalt {WEB}"] + STOPS + STARTS,
                                   ["NodeHalted node1", "Reconfig"], self.second)
-        check("node is being halted" in [trap["why"] for trap in traps], f"{traps}")
+        check(any(re.search("is being halted|was asked to leave", trap["why"]) for trap in traps),
+              f"{traps}")
 
     def bring_back(self):
         self._wait_alert("TocsinNoSecondNode",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which changes become which traps, and in which order. */
 #include "snmpd_world.h"
+#include "cmsnmpd_speaker.h"
 
 static void first_sight_tells_nothing(void **unused)
 {
@@ -150,24 +151,28 @@ static void coordinator_speaks(void **unused)
 	assert_true(snmpd_state_speaks(state));
 }
 
-/* cmsnmpd lags behind its node, which has already left. */
-static void leaving_coordinator_loses_no_trap(void **unused)
-{
-	static const char left[] = "{'self': 'n1', 'cluster': {'coordinator': 'n2'}, 'nodes': ["
-		"{'name': 'n1', 'state': 'halted'}, {'name': 'n2', 'state': 'running'}]}";
+static u64 seen_ns;
 
-	changes = snmpd_changes_once;
+static void speaker_changes(const json_t *old, const json_t *new, snmpd_tell *tell, void *arg)
+{
+	static struct snmpd_speaker speaker;
+
+	snmpd_speaker_changes(&speaker, old, new, seen_ns, tell, arg);
+}
+
+/* The coordinator n2 halts its package, and may be gone before its cmsnmpd has seen that. */
+static void successor_tells_the_last_changes(void **unused)
+{
+	changes = speaker_changes;
 	news(BOTH_UP);
-	web("up", "'n1'", 1, "");
-	status("{'self': 'n1', 'cluster': {'coordinator': 'n1'}}");
-	assert_string_equal(status(left), "");
-	assert_string_equal(web("halting", "'n1'", 1, ""), "PkgHalt web n1");
-	assert_string_equal(news("{'nodes': [{'name': 'n1', 'status': 'down', 'state': 'halted'}, "
-				 "{'name': 'n2', 'status': 'up', 'state': 'running'}], "
-				 "'packages': [{'name': 'web', 'status': 'down', 'run': 1, "
-				 "'auto_run': true}]}"), "PkgDown web n1");
-	status(left);
-	assert_string_equal(web("up", "'n2'", 2, ""), "");
+	status("{'self': 'n1', 'cluster': {'coordinator': 'n2'}}");
+	web("up", "'n2'", 1, "");
+	assert_string_equal(web("halting", "'n2'", 1, ""), "");
+	seen_ns += SNMPD_HANDOVER_NS + 1;
+	assert_string_equal(web("starting", "'n1'", 2, ""), "");
+	assert_string_equal(status("{'self': 'n1', 'cluster': {'coordinator': 'n1'}}"),
+			    "IPAddrDown web 10.9.0.5 n2; PkgDown web n2; PkgStart web n1");
+	assert_string_equal(web("up", "'n1'", 2, ""), "IPAddrUp web 10.9.0.5 n1; PkgUp web n1");
 }
 
 static void long_texts_are_cut_between_characters(void **unused)
@@ -195,7 +200,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(subnet_and_quorum_server_are_told, setup, teardown),
 		cmocka_unit_test_setup_teardown(cmcld_restarts, setup, teardown),
 		cmocka_unit_test_setup_teardown(coordinator_speaks, setup, teardown),
-		cmocka_unit_test_setup_teardown(leaving_coordinator_loses_no_trap, setup, teardown),
+		cmocka_unit_test_setup_teardown(successor_tells_the_last_changes, setup, teardown),
 		cmocka_unit_test(long_texts_are_cut_between_characters),
 	};
 

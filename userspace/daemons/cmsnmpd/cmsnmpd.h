@@ -17,7 +17,7 @@
 #define SNMPD_QUEUE_MAX		4096
 
 enum snmpd_traps {
-	SNMPD_TRAPS_COORDINATOR,	/* each event once, by the coordinator's node */
+	SNMPD_TRAPS_COORDINATOR,	/* see cmsnmpd_speaker.h */
 	SNMPD_TRAPS_ALL,		/* by each node that sees it */
 	SNMPD_TRAPS_NONE,
 };

@@ -23,8 +23,9 @@ static void usage(FILE *out)
 		"  MIB_ROOT=NUMBERS       root OID of Tocsin's own MIB\n"
 		"                         (default 1.3.6.1.4.1.8072.9999.9999.5300)\n"
 		"  AGENTX_SOCKET=ADDRESS  of snmpd (default /var/agentx/master)\n"
-		"  TRAPS=WHO              coordinator (default): each event once; all: each node\n"
-		"                         reports what it sees; none\n"
+		"  TRAPS=WHO              coordinator (default): it alone reports, and its\n"
+		"                         successor repeats the packages' last 5 s; all: each\n"
+		"                         node reports what it sees; none\n"
 		"  SNMPD_RETRY_S=SECONDS  between attempts to reach snmpd (default 5)\n"
 		"Example: systemctl status tocsin-cmsnmpd\n");
 }

@@ -218,13 +218,3 @@ void snmpd_changes(const json_t *old, const json_t *new, snmpd_tell *tell, void 
 	packages_changes(&teller, old);
 	cluster_change(&teller, old, SNMPD_CLUSTER_DOWN, "down");
 }
-
-void snmpd_changes_once(const json_t *old, const json_t *new, snmpd_tell *tell, void *arg)
-{
-	const struct snmpd_teller teller = { new, tell, arg };
-
-	if (snmpd_state_speaks(new))
-		snmpd_changes(old, new, tell, arg);
-	else if (snmpd_state_speaks(old))
-		packages_changes(&teller, old);
-}

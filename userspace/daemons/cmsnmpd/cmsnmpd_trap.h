@@ -70,12 +70,6 @@ struct snmpd_trap snmpd_trap_new(const json_t *state, enum snmpd_event event);
  */
 void snmpd_changes(const json_t *old, const json_t *new, snmpd_tell *tell, void *arg);
 
-/*
- * The same, if this node is the one that speaks.  With the news that end its term it still tells
- * the changes of packages, which its successor may have seen before its own term began.
- */
-void snmpd_changes_once(const json_t *old, const json_t *new, snmpd_tell *tell, void *arg);
-
 /* ---- cmsnmpd_trap_package.c ---- */
 
 struct snmpd_teller {

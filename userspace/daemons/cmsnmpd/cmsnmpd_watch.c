@@ -4,6 +4,7 @@
  * the rest, and is asked for now and then, and when nodes change.
  */
 #include "cmsnmpd.h"
+#include "cmsnmpd_speaker.h"
 
 #include <base/base_log.h>
 #include <ipc/ipc_stream.h>
@@ -35,6 +36,7 @@ struct watcher {
 	int refused;
 	json_t *state;
 	json_t *told;
+	struct snmpd_speaker speaker;
 	struct stat conf;
 };
 
@@ -61,7 +63,8 @@ static void publish(struct watcher *watcher)
 	if (traps == SNMPD_TRAPS_ALL)
 		snmpd_changes(watcher->told, watcher->state, on_change, NULL);
 	else if (traps == SNMPD_TRAPS_COORDINATOR)
-		snmpd_changes_once(watcher->told, watcher->state, on_change, NULL);
+		snmpd_speaker_changes(&watcher->speaker, watcher->told, watcher->state,
+				      base_clock_ns(), on_change, NULL);
 	json_decref(watcher->told);
 	watcher->told = json_incref(watcher->state);
 	snmpd_board_state_set(json_incref(watcher->state));
