@@ -49,9 +49,11 @@ PACKAGES = {
         service_probe http://192.168.10.84:8084/
         {PROBE}""",
     "stuck": """halt_script_timeout 2
+        recovery_policy manual
         external_script /root/stuck.sh
         service_name stuck_sleep
         service_cmd "/bin/sleep 86400"
+        service_restart none
         """,
 }
 PREPARE = f"""set -e
