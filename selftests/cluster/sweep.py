@@ -87,7 +87,9 @@ FAULTS = {
     "mount-lost": Fault(BUSY, "must {x}# volume break unmount /srv/f1", 15, stays=False),
     "no-script": Fault(IDLE, "must {x}# rm /opt/s1"),
     "no-unit": Fault(IDLE, "must {x}# systemctl mask web"),
-    "no-group": Fault(IDLE, "must {x}# rm /run/lvm-state/vg"),
+    # A warning about the disks may precede the verdict of the standby check by some seconds.
+    "no-group": Fault(IDLE, "must {x}# rm /run/lvm-state/vg\n"
+                            "until {x}# cmviewcl -v | grep -E 'could not start on|not fail over'"),
 }
 SAMPLE = ("three.standby.root-read-only", "server.owner.root-hung", "server.arbiter.root-read-only",
           "lun.standby.root-full", "lun.owner.heartbeats-unsent", "three.coordinator.network-deaf",

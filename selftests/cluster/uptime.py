@@ -106,8 +106,10 @@ class Uptime:
                 raise Finding("node down", f"{node} was reset for a fault of {name}")
 
     def _reforming(self):
-        """While the nodes agree on a new view, none of them counts as a member."""
+        """While the nodes agree on a new view, none of them counts as a member.  An isolated
+        node keeps its last view, and takes no part."""
         states = {node["state"] for status in self.world.members().values()
+                  if not (status.get("isolation") or {}).get("isolated")
                   for node in status["nodes"]}
         return (not states or "reforming" in states) and Finding(
             "expectation", "the cluster does not finish re-forming")
