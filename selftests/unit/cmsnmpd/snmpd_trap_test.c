@@ -151,6 +151,19 @@ static void coordinator_speaks(void **unused)
 	assert_true(snmpd_state_speaks(state));
 }
 
+/* cmsnmpd lags behind its node, which has already left. */
+static void leaving_coordinator_speaks_until_the_news_come(void **unused)
+{
+	news(BOTH_UP);
+	status("{'self': 'n1', 'cluster': {'coordinator': 'n1'}}");
+	status("{'self': 'n1', 'cluster': {'coordinator': 'n2'}, 'nodes': ["
+	       "{'name': 'n1', 'state': 'halted'}, {'name': 'n2', 'state': 'running'}]}");
+	assert_true(snmpd_state_speaks(state));
+	news("{'nodes': [{'name': 'n1', 'status': 'down', 'state': 'halted'}, "
+	     "{'name': 'n2', 'status': 'up', 'state': 'running'}]}");
+	assert_false(snmpd_state_speaks(state));
+}
+
 static u64 seen_ns;
 
 static void speaker_changes(const json_t *old, const json_t *new, snmpd_tell *tell, void *arg)
@@ -200,6 +213,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(subnet_and_quorum_server_are_told, setup, teardown),
 		cmocka_unit_test_setup_teardown(cmcld_restarts, setup, teardown),
 		cmocka_unit_test_setup_teardown(coordinator_speaks, setup, teardown),
+		cmocka_unit_test_setup_teardown(leaving_coordinator_speaks_until_the_news_come,
+						setup, teardown),
 		cmocka_unit_test_setup_teardown(successor_tells_the_last_changes, setup, teardown),
 		cmocka_unit_test(long_texts_are_cut_between_characters),
 	};
