@@ -286,12 +286,7 @@ class Node:
         path = self.lab.result_path(f"{self.name}-{name}")
         os.makedirs(path, exist_ok=True)
         for item in ("vmcore", "dmesg"):
-            inside, target = f"{name}/{item}", os.path.join(path, item)
-            if self.is_on():
-                with open(target, "wb") as dst:
-                    dst.write(self.get("/var/crash/" + inside, 120))
-            else:
-                self._debugfs(f"dump {inside} {target}")
+            self._debugfs(f"dump {name}/{item} {os.path.join(path, item)}")
         return os.path.join(path, "vmcore")
 
     # -- inside ----------------------------------------------------------
@@ -310,7 +305,9 @@ class Node:
         self._make_disk("node", NODE_DISK)
 
     def _debugfs(self, request):
-        done = subprocess.run(["debugfs", "-R", request, self.disk("crash")],
+        """Reads the crash disk.  The crash kernel has unmounted it after each dump, so a running
+        node may have it mounted; -c leaves out the bitmaps, which that node changes."""
+        done = subprocess.run(["debugfs", "-c", "-R", request, self.disk("crash")],
                               stdout=subprocess.PIPE, text=True,
                               stderr=subprocess.PIPE, check=False)
         if done.returncode != 0:
