@@ -83,7 +83,7 @@ check:				## the main tests; WITH_REST=1 adds check-rest, as in CI
 	tools/setup $(if $(WITH_REST),rest,check)
 	tools/check $(if $(WITH_REST),--ci)
 
-check-rest:			## what CI runs after check: more suites, kernels and VM scenarios
+check-rest:			## what CI runs after check: more suites, and a cluster of VMs
 	tools/setup
 	tools/check --rest
 

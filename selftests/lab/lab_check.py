@@ -19,10 +19,9 @@ from steps import Steps  # noqa: E402
 
 GOOD = 'echo 1..1; echo "ok 1 - good $*"'
 SUITES = ("tidy", "lint", "mutants", "source", "unit", "view", "sim", "conf", "fuzz", "kernel",
-          "starve", "lab", "vm", "new")
+          "lab", "vm", "new")
 IN_CI = ["tidy", "mutants", "view", "sim --quick", "kernel unpetted killed alone apart",
-         "unit --rest", "conf", "fuzz", "lint &", "lab", "vm", "vm --rest", "unit --pure &",
-         "source &", "sim &", "kernel", "kernel --rest", "starve", "new"]
+         "unit --rest", "conf", "fuzz", "lint &", "lab", "vm", "unit --pure &", "source &", "new"]
 PATIENCE_S = 300
 
 
@@ -43,8 +42,8 @@ def run_in_tree(command, rows=None, **scripts):
             shutil.copy(TOP / name, pathlib.Path(there, name))
         shutil.copytree(TOP / "tools/checking", pathlib.Path(there, "tools/checking"))
         pathlib.Path(there, "selftests/parts").write_text(rows or "".join(
-            f"{part.target} {part.stage} 0 {part.limit} {part.name}\n" for part in parts.read()[0]
-            if part.suite in SUITES) + "skip starve: .*busy")
+            f"{part.target} {part.stage} 0 {part.limit} {part.name}\n" for part in parts.read()
+            if part.suite in SUITES))
         done = subprocess.run(command, cwd=there, capture_output=True, text=True, check=False,
                               env={"PATH": os.environ["PATH"], "XDG_CACHE_HOME": there},
                               timeout=PATIENCE_S)
@@ -56,9 +55,9 @@ def suites_of(summary):
 
 
 def check_summaries(tap):
-    with tap.case("check: CI runs every suite, also a new one"):
+    with tap.case("check: CI runs its parts, and a new suite"):
         status, summary = run_in_tree([".ci/run"])
-        equal((status, summary[-1]), (0, "19 passed, 0 failed, 0 skipped"))
+        equal((status, summary[-1]), (0, "14 passed, 0 failed, 0 skipped"))
         equal(suites_of(summary), IN_CI)
     with tap.case("check: a failure hides no later one, and is explained at the end"):
         status, summary = run_in_tree(
@@ -68,7 +67,7 @@ def check_summaries(tap):
         equal(status, 2)
         equal(summary[-6:], ["# FAILED: conf: a", "#     before", "#     after",
                              "# FAILED: source &: printed no plan line", "#     Traceback",
-                             "18 passed, 2 failed, 0 skipped"])
+                             "13 passed, 2 failed, 0 skipped"])
     with tap.case("check: too few results and a bad exit status are failures"):
         status, summary = run_in_tree(["tools/check", "--quick"],
                                       unit="echo 1..2; echo ok 1", view=GOOD + "; exit 3")
@@ -91,10 +90,10 @@ def check_stages(tap):
     with tap.case("check: the background is idle beside other suites only, and ends in its stage"):
         status, summary = run_in_tree(
             [".ci/run"],
-            source=at_policy("IDLE") + "touch began; " + at_policy("OTHER") +
+            lint=at_policy("IDLE") + "touch began; " + at_policy("OTHER") +
             "sleep 1; touch ended; " + GOOD,
-            vm=after("began") + "[ -e prepared-vm$1 ] || exit; " + GOOD,
-            starve="[ -e ended ] || exit; " + GOOD)
+            conf=after("began") + GOOD,
+            vm="[ -e ended ] && [ -e prepared-vm ] || exit; " + GOOD)
         true(status == 0, "\n".join(summary))
     with tap.case("check: a signal also ends the background"):
         status, _ = run_in_tree(["tools/check", "--ci"],
@@ -104,11 +103,10 @@ def check_stages(tap):
 
 
 def check_limits(tap):
-    with tap.case("check: CI fails on a skip that it does not expect"):
-        status, summary = run_in_tree([".ci/run"], starve="echo 1..1; echo 'ok 1 # SKIP busy'",
-                                      view="echo '1..0 # SKIP no browser'")
+    with tap.case("check: CI fails on a skip"):
+        status, summary = run_in_tree([".ci/run"], view="echo '1..0 # SKIP no browser'")
         equal((status, summary[-2:]), (2, ["# FAILED: view: unexpected skip: no browser",
-                                           "17 passed, 1 failed, 1 skipped"]))
+                                           "13 passed, 1 failed, 0 skipped"]))
     with tap.case("check: a part that passes its time limit is killed, and the next one runs"):
         _, summary = run_in_tree(["tools/check", "--quick"],
                                  "quick - 0 0.01 unit\nquick - 0 9 view",
@@ -150,7 +148,7 @@ def check_long(tap):
 
 
 def check_table(tap):
-    rows, files = parts.read()[0], record.git("ls-files").splitlines()
+    rows, files = parts.read(), record.git("ls-files").splitlines()
     long = [part for part in rows if part.target == "full"]
     with tap.case("check: each part fits a slice"):
         equal([part.name for part in rows if not (part.minutes or 0) < part.limit <= 100], [])
@@ -162,9 +160,8 @@ def check_table(tap):
     with tap.case("check: each play in virtual machines and each group of plays is in a part"):
         names = re.findall(r'^    \("([\w-]+)", "', (TOP / "selftests/vm/run").read_text(), re.M)
         wanted = {f"--{name}" for name in names}
-        # The runner's defaults.
-        equal(wanted - {word for part in long for word in part.arguments},
-              {"--database", "--scenario"})
+        # The runner's default.
+        equal(wanted - {word for part in long for word in part.arguments}, {"--scenario"})
         equal(plays.all_groups(), sorted({group for part in rows for group in part.groups}))
     with tap.case("check: a changed play is covered by the parts of its groups only"):
         play = str(plays.in_group("long")[0].relative_to(TOP))

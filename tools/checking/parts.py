@@ -47,21 +47,18 @@ def is_within(path: str, folder: str) -> bool:
     return fnmatch.fnmatchcase(f"/{path}/", f"*/{folder}/*")
 
 
-def read() -> tuple[list[Part], list[str]]:
-    """Returns the parts, and the patterns of the expected skips."""
-    parts, skips = [], []
+def read() -> list[Part]:
+    parts = []
     text = (TOP / "selftests/parts").read_text(encoding="utf-8")
     for line in re.sub(r"\n[ \t]+", " ", text).splitlines():
         line = " ".join(line.split())
         if row := ROW.fullmatch(line):
             parts.append(Part(row[1], row[2], None if row[3] == "-" else float(row[3]),
                               float(row[4]), row[5], tuple((row[6] or "").split())))
-        elif line.startswith("skip "):
-            skips.append(line.removeprefix("skip "))
         elif line and not line.startswith("#"):
             sys.exit(f"selftests/parts: this is not a row: {line}")
     # A new suite runs even if it has no row yet.
     listed = {part.suite for part in parts}
     return parts + [Part("check", "9", None, 30, path.parent.name)
                     for path in sorted(TOP.glob("selftests/*/run"))
-                    if path.parent.name not in listed], skips
+                    if path.parent.name not in listed]
