@@ -30,7 +30,7 @@ def run(steps, results, _stage):
     subprocess.run(["gcc", "-D_GNU_SOURCE", f"-I{TOP}/userspace/lib", f"-iquote{TOP}/kmod/core",
                     "-o", guard, HERE / "files/reserver.c",
                     *(BUILD / f"lib/lib{room}.a" for room in ("storage", "base", "core")),
-                    "-lgnutls"], check=True)
+                    "-lgnutls", "-lunistring"], check=True)
     script = f"PATH=$PATH:{results}:{BUILD}/sbin exec sh /nvme"
     outcome = micro.run(micro.Job(
         command=["sh", "-c", script], kernel=kmods.Kernel(KERNEL), cpus=1, timeout_s=300,
