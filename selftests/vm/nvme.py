@@ -35,7 +35,8 @@ def run(steps, results, _stage):
     outcome = micro.run(micro.Job(
         command=["sh", "-c", script], kernel=kmods.Kernel(KERNEL), cpus=1, timeout_s=300,
         modules=[("brd", "rd_nr=2"), ("nvme-loop", "")],
-        files=[(str(HERE / "files/nvme"), "/nvme")],
+        # The cache finds a library outside the usual directories, such as the compiler's own.
+        files=[(str(HERE / "files/nvme"), "/nvme"), ("/etc/ld.so.cache", "/etc/ld.so.cache")],
         programs=[guard, str(BUILD / "sbin/tocsin")]))
     Path(results, "console").write_text(outcome.console + outcome.output, "utf-8")
     for number, name in enumerate(STEPS, 1):
